@@ -6,12 +6,11 @@
 #include "sim/base/text.h"
 #include "sim/explore/campaign/campaign_header.h"
 #include "sim/explore/campaign/required_coverage.h"
-#include "sim/explore/campaign/same_campaign.h"
 #include "sim/explore/campaign/shard_report.h"
 #include "sim/explore/campaign/system_campaign.h"
 #include "sim/explore/campaign/tally.h"
+#include "sim/run/engine_version.h"
 #include "sim/run/export/event_text.h"
-#include "sim/scenario/json_reader.h"
 #include "sim/scenario/key_advice.h"
 #include "sim/scenario/lone_command.h"
 #include "sim/scenario/prepare_groups.h"
@@ -20,6 +19,7 @@
 #include "tools/api/requests.h"
 #include "tools/api/run_steps.h"
 #include "tools/api/save_failures.h"
+#include "tools/api/saved_scenarios.h"
 #include "tools/api/series_warnings.h"
 #include "tools/api/system_scenarios.h"
 #include "tools/api/tested_program.h"
@@ -36,38 +36,29 @@ namespace ordain::api {
 namespace {
 
 using Scenarios = std::vector<CampaignScenario>;
-using ScenarioFilter = std::function<bool(const CampaignScenario&)>;
 
 // Throws one InputError with every error of every file.
 Scenarios read_scenarios(const Registry& registry, const std::vector<std::string>& paths,
                          const ScenarioRequest& request, const std::vector<std::string>& inputs,
-                         Decoding decoding, const ScenarioFilter& is_wanted, bool wants_all) {
+                         Decoding decoding) {
   GivenInputs given(registry, inputs, decoding);
   Scenarios out;
   std::vector<Problem> problems;
   std::string guide;
   for (const std::string& path : paths) {
     try {
-      out.push_back({given.load_file(path, request), path});
-      if (!is_transient_path(path)) {
-        out.back().arguments = shell_word(path) + shell_text(request_arguments(request, inputs));
-      }
-      const bool may_differ =
-          request.saved_rules.are_old() && out.back().scenario.tree.find("playground") != nullptr;
-      out.back().is_as_given = decoding == Decoding::text && !may_differ;
-      prepare_groups(out.back().scenario, registry);
-      const size_t main = out.size() - 1;
-      out[main].detail.size_advice = size_advice(out[main].scenario, registry);
-      if ((!is_wanted && !wants_all) || !inputs.empty()) continue;
-      Scenarios further = further_scenarios(registry, path, request, out[main].scenario);
-      const size_t left_out =
-          std::erase_if(further, [&](const auto& each) { return !is_wanted || !is_wanted(each); });
-      out[main].detail.is_whole_system = left_out == 0 && (wants_all || !further.empty()) &&
-                                         names_whole_system(registry, path, request);
-      for (CampaignScenario& each : further) {
-        each.arguments = out[main].arguments;
-        out.push_back(std::move(each));
-      }
+      CampaignScenario& main =
+          out.emplace_back(CampaignScenario{given.load_file(path, request), path});
+      if (!is_transient_path(path))
+        main.arguments = shell_word(path) + shell_text(request_arguments(request, inputs));
+      main.is_as_given = decoding == Decoding::text;
+      prepare_groups(main.scenario, registry);
+      main.detail = {.is_whole_system = whole_system_called(registry, path) != nullptr,
+                     .has_options = changes_scenario(request) || !inputs.empty(),
+                     .size_advice = size_advice(main.scenario, registry)};
+      Scenarios further =
+          further_scenarios(registry, path, request, main.scenario, !inputs.empty());
+      std::move(further.begin(), further.end(), std::back_inserter(out));
     } catch (const InputError& error) {
       if (guide.empty()) guide = guide_of(error);
       for (Problem problem : error.problems()) {
@@ -92,20 +83,25 @@ SavedCampaign find_saved_campaign(CampaignOptions options) {
   }
 }
 
-// Returns the filter for the systems' further scenarios, or null if none is wanted.
-ScenarioFilter scenario_filter(const SavedCampaign& saved, size_t paths, SystemScope scope) {
-  if (saved.scenarios.size() > paths) {
-    return [&texts = saved.scenarios](const CampaignScenario& each) {
-      return std::any_of(texts.begin(), texts.end(), [&](const std::string& text) {
-        const Value tree = read_json(text, each.path);
-        return tree.find("name") != nullptr && tree.find("name")->text == each.scenario.name;
-      });
-    };
+const std::string& campaign_file(const CampaignOptions& options) {
+  return options.report.empty() ? options.resume : options.report;
+}
+
+// If the file is that of another command, the scenarios stay, and run_campaign() refuses it. An
+// engine up to 0.4 read the raw bytes of its inputs.
+void continue_saved_campaign(const Registry& registry, LoadedCampaign& loaded,
+                             CampaignOptions& options) {
+  const SavedCampaign saved = find_saved_campaign(options);
+  if (loaded.has_random_seed && saved.first_seed) options.first_seed = *saved.first_seed;
+  if (saved.scenarios.empty() || !is_earlier_engine(saved.engine, kEngineVersion)) return;
+  const std::string& file = campaign_file(options);
+  std::optional<Scenarios> found = saved_scenarios(registry, file, saved, loaded.scenarios);
+  try {
+    if (!found && loaded.load_raw)
+      found = saved_scenarios(registry, file, saved, loaded.load_raw());
+  } catch (const InputError&) {  // the raw bytes are no valid input
   }
-  if (!saved.scenarios.empty() || (!scope.further_swarms && !scope.mutant_scenario)) return nullptr;
-  return [scope](const CampaignScenario& each) {
-    return each.role == ScenarioRole::further_swarm ? scope.further_swarms : scope.mutant_scenario;
-  };
+  if (found) loaded.scenarios = std::move(*found);
 }
 
 std::string slow_run_text(const ordain::detail::SlowRun& slow, const std::string& verb) {
@@ -122,13 +118,10 @@ void warn_of_slow_run(const ordain::detail::SlowRun& slow, const Scenario& scena
                       : ""));
 }
 
-// A campaign that an engine up to 0.4 began continues with the raw bytes of its inputs, which
-// `load_raw` reads.
-CampaignOutcome run_or_continue(const Registry& registry, Scenarios& scenarios,
-                                const FuzzOptions& options, EarlyRepros& early,
-                                const std::function<Scenarios()>& load_raw) {
+CampaignOutcome run_or_continue(const Registry& registry, const Scenarios& scenarios,
+                                const FuzzOptions& options, EarlyRepros& early) {
   CampaignOptions campaign = options.campaign;
-  const std::string saved_in = campaign.report.empty() ? campaign.resume : campaign.report;
+  const std::string saved_in = campaign_file(campaign);
   campaign.saved_text = [&](const Value& tree) { return portable_text(tree, saved_in); };
   campaign.peer_report = peer_report_of(campaign.report);
   campaign.stop = [&] { return options.control.stopped(); };
@@ -147,38 +140,30 @@ CampaignOutcome run_or_continue(const Registry& registry, Scenarios& scenarios,
   for (const CampaignScenario& each : scenarios) add_continuation_warning(each.scenario, warnings);
   for (const CampaignScenario& each : scenarios) add_timing_warning(each.scenario, warnings);
   report_warnings(warnings);
-  keep_saved_swarms(scenarios, registry, campaign);
+  std::vector<VerdictReason> doubts;
   if (!saved_in.empty()) {
     const TestedProgram program(registry, scenarios, campaign, options.control);
-    campaign.identify_program = [program, &saved_in](const ProgramHashes* saved) {
-      if (saved != nullptr) program.require_same(saved_in, *saved);
+    campaign.identify_program = [program, &saved_in, &doubts](const ProgramHashes* saved) {
+      if (saved != nullptr) program.require_same(saved_in, *saved, doubts);
       return program.hashes();
     };
   }
-  try {
-    CampaignOutcome out = run_campaign(scenarios, registry, campaign);
-    if (out.interrupted && !slow.seed.empty()) warn_of_slow_run(slow, scenarios.front().scenario);
-    return out;
-  } catch (const OtherInputError& other) {
-    if (!load_raw) throw;
-    try {
-      scenarios = load_raw();
-    } catch (const InputError&) {
-      throw OtherInputError(other);
-    }
-  }
-  return run_campaign(scenarios, registry, campaign);
+  CampaignOutcome out = run_campaign(scenarios, registry, campaign);
+  if (out.interrupted && !slow.seed.empty()) warn_of_slow_run(slow, scenarios.front().scenario);
+  for (const VerdictReason& doubt : doubts) object_to_pass(out.scenarios.front(), doubt);
+  return out;
 }
 
-void warn_of_unused_swarms(const FuzzOutcome& outcome) {
-  std::vector<std::string> names;
-  for (size_t i = 0; i < outcome.scenarios.size(); ++i) {
-    const ScenarioOutcome& each = outcome.campaign.scenarios[i];
-    if (has_violation(each) || outcome.campaign.interrupted) return;
-    if (each.runs == 0 && outcome.scenarios[i].role != ScenarioRole::main)
-      names.push_back(outcome.scenarios[i].scenario.name);
+// The rules that judge all runs of a campaign together are for `merge`.
+Conclusion conclude_shard(const CampaignOutcome& shard) {
+  CampaignOutcome runs{{}, shard.interrupted, ""};
+  for (const ScenarioOutcome& each : shard.scenarios) {
+    if (each.failures.empty() && each.nondeterministic.empty()) continue;
+    ScenarioOutcome& own = runs.scenarios.emplace_back(each);
+    own.objections.clear();
+    own.evidence = {};
   }
-  if (!names.empty()) report_warning("the campaign ended before any run of " + join(names, ", "));
+  return conclude(runs);
 }
 
 void conclude_campaign(const Registry& registry, ReproOptions repros, const Control& control,
@@ -186,7 +171,6 @@ void conclude_campaign(const Registry& registry, ReproOptions repros, const Cont
   repros.workers = out.options.workers;
   repros.strategy = out.options.strategy;
   if (out.options.report.empty()) {
-    warn_of_unused_swarms(out);
     check_coverage(out.scenarios, registry, out.campaign, out.options.strategy);
     drop_unused_scenarios(out.scenarios, out.campaign);
     control.report({"failures", 0, 0, repros.shrink ? "verifying and shrinking" : "verifying"});
@@ -195,7 +179,8 @@ void conclude_campaign(const Registry& registry, ReproOptions repros, const Cont
   }
   set_seed_commands(registry, out);
   out.campaign.interrupted |= control.stopped();
-  set_conclusion(out, conclude(out.campaign));
+  set_conclusion(
+      out, out.options.report.empty() ? conclude(out.campaign) : conclude_shard(out.campaign));
   out.warnings = unhandled_in_runs(out.conclusion.evidence);
 }
 
@@ -220,31 +205,24 @@ FuzzOutcome fuzz(const Registry& registry, const Scenario& scenario, const FuzzO
 FuzzOutcome fuzz(const Registry& registry, const std::vector<std::string>& paths,
                  const LoadOptions& load, const FuzzOptions& options) {
   const PathClaimScope claims;
-  LoadedCampaign loaded = load_campaign(registry, paths, {parse_settings(load.settings)},
-                                        load.inputs, options.campaign);
-  report_warnings(loaded.warnings);
-  return fuzz_loaded(registry, std::move(loaded), options);
+  return fuzz_loaded(registry,
+                     load_campaign(registry, paths, {parse_settings(load.settings)}, load.inputs),
+                     options);
 }
 
 LoadedCampaign load_campaign(const Registry& registry, const std::vector<std::string>& paths,
-                             ScenarioRequest request, const std::vector<std::string>& inputs,
-                             const CampaignOptions& options, SystemScope scope) {
-  const SavedCampaign saved = find_saved_campaign(options);
-  request.saved_rules = saved.rules();
-  const auto read = [=, &registry](Decoding decoding) {
-    return read_scenarios(registry, paths, request, inputs, decoding,
-                          scenario_filter(saved, paths.size(), scope), scope.further_swarms);
+                             const ScenarioRequest& request,
+                             const std::vector<std::string>& inputs) {
+  LoadedCampaign out{read_scenarios(registry, paths, request, inputs, Decoding::text)};
+  out.load_raw = [=, &registry] {
+    return read_scenarios(registry, paths, request, inputs, Decoding::none);
   };
-  LoadedCampaign out{read(Decoding::text)};
-  out.warnings = omitted_swarm_warnings(registry, out.scenarios, request, !inputs.empty(),
-                                        scope.further_swarms);
-  if (scope.has_random_seed) out.first_seed = saved.first_seed;
-  out.load_raw = [read] { return read(Decoding::none); };
   return out;
 }
 
 FuzzOutcome fuzz_loaded(const Registry& registry, LoadedCampaign loaded, FuzzOptions options) {
-  if (loaded.first_seed) options.campaign.first_seed = *loaded.first_seed;
+  continue_saved_campaign(registry, loaded, options.campaign);
+  require_system_files(registry, loaded.scenarios);
   const CampaignOptions& campaign = options.campaign;
   require_valid(campaign);
   if (!campaign.report.empty()) claim_output("--report", campaign.report);
@@ -262,7 +240,7 @@ FuzzOutcome fuzz_loaded(const Registry& registry, LoadedCampaign loaded, FuzzOpt
   for (const ordain::detail::SingleRun& run : single_runs) {
     if (loaded.on_unexpected && !run.conclusion.passed()) loaded.on_unexpected(run);
   }
-  out.campaign = run_or_continue(registry, out.scenarios, options, early, loaded.load_raw);
+  out.campaign = run_or_continue(registry, out.scenarios, options, early);
   out.campaign.detail.single_runs = std::move(single_runs);
   early.remove_uncited(out.campaign);
   out.options.strategy = out.campaign.strategy;
@@ -282,11 +260,11 @@ FuzzOutcome merge(const Registry& registry, const std::vector<std::string>& path
   };
   MergedCampaign merged = merge_shards(find_shard_reports(paths), registry, load_reported);
   given.check_all_used();
+  require_system_files(registry, merged.scenarios);
   const TestedProgram program(registry, merged.scenarios, merged.options, options.control);
-  for (const auto& [file, saved] : merged.programs) program.require_same(file, saved);
-  for (const Shard& shard : merged.idle) {
-    report_warning(shard_name(shard) + " has reported no runs, so its seeds were not tried");
-  }
+  std::vector<VerdictReason> doubts;
+  for (const auto& [file, saved] : merged.programs) program.require_same(file, saved, doubts);
+  if (!doubts.empty()) object_to_pass(merged.outcome.scenarios.front(), doubts.front());
   merged.options.workers.jobs = options.jobs;
   merged.options.report.clear();
   const ReproFolder folder(options.repros.folder);

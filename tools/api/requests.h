@@ -13,21 +13,13 @@ namespace ordain::api {
 struct FuzzOptions;
 struct FuzzOutcome;
 
-// The scenarios that a campaign adds to a system's main swarm. A saved campaign keeps its own.
-struct SystemScope {
-  bool further_swarms = false;
-  bool mutant_scenario = false;
-  bool has_random_seed = false;  // if so, a saved campaign also keeps its first seed
-};
-
 // `inputs` are the values of --input.
 Scenario load_request(const Registry& registry, const std::string& path,
                       const ScenarioRequest& request, const std::vector<std::string>& inputs = {});
 
 struct LoadedCampaign {
   std::vector<CampaignScenario> scenarios;
-  Warnings warnings{};
-  std::optional<uint64_t> first_seed{};  // of a saved campaign, in place of a random one
+  bool has_random_seed = false;  // if so, a saved campaign keeps its first seed
   // Loads the scenarios again, with the raw bytes of their inputs. It may be null.
   std::function<std::vector<CampaignScenario>()> load_raw{};
   std::function<void()> after_search{};  // before the failures are repeated; it may be null
@@ -37,8 +29,8 @@ struct LoadedCampaign {
 
 // The result refers to the registry.
 LoadedCampaign load_campaign(const Registry& registry, const std::vector<std::string>& paths,
-                             ScenarioRequest request, const std::vector<std::string>& inputs,
-                             const CampaignOptions& options, SystemScope scope = {});
+                             const ScenarioRequest& request,
+                             const std::vector<std::string>& inputs);
 FuzzOutcome fuzz_loaded(const Registry& registry, LoadedCampaign loaded, FuzzOptions options);
 
 // Returns the options that repeat the request.

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <optional>
 #include <set>
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/seed_token.h"
-#include "sim/scenario/json_reader.h"
 #include "sim/scenario/prepare_groups.h"
 #include "sim/scenario/request/setting_names.h"
 #include "sim/scenario/swarm/default_ranges.h"
@@ -18,8 +18,8 @@
 #include "tools/api/loading/scenario_names.h"
 #include "tools/api/loading/starter_scenario.h"
 #include "tools/api/requests.h"
+#include "tools/files/command_line.h"
 #include "tools/files/path_claims.h"
-#include "tools/files/read_file.h"
 
 namespace ordain::api {
 namespace {
@@ -52,103 +52,139 @@ bool may_have_timing_demands(const Scenario& swarm, const Registry& registry) {
   return has_demands(swarm) || std::any_of(samples.begin(), samples.end(), has_demands);
 }
 
-// Reads the files without loading them, which would take longer than a short campaign.
-std::vector<std::string> omitted_swarms(const Registry& registry, const CampaignScenario& main,
-                                        const std::vector<CampaignScenario>& campaign) {
-  if (protocol_called(registry, main.path).empty()) return {};
-  std::vector<std::string> out;
-  for (const std::string& file : find_named_scenario(registry, main.path).files) {
-    const auto has_it = [&](const CampaignScenario& each) { return each.scenario.source == file; };
-    if (std::any_of(campaign.begin(), campaign.end(), has_it)) continue;
-    const Value tree = read_json(read_text_file(file, kMaxFileBytes), file);
-    const Value* protocol = tree.find("protocol");
-    if (tree.at_pointer("/expect/violates") == nullptr &&
-        (protocol == nullptr || protocol->text == protocol_called(registry, main.path)))
-      out.push_back(std::filesystem::path(file).stem().string());
+std::string text_without_name(Value tree) {
+  for (const char* key : {"$schema", "name", "about"}) tree.erase(key);
+  return write_value_inline(tree);
+}
+
+// Collects the scenarios of one system beyond its main one.
+class SystemSwarms {
+ public:
+  SystemSwarms(const Registry& registry, std::string word, ScenarioRequest request,
+               const Scenario& main)
+      : registry_(registry),
+        word_(std::move(word)),
+        options_(shell_text(request_arguments(request))),
+        request_(std::move(request)),
+        marks_{scenario_mark(main)},
+        texts_{text_without_name(main.tree)} {
+    if (!request_.settings.empty())  // the probes may need the swarm's own values
+      request_.settings.push_back({"/reach", "[]"});
   }
-  return out;
+
+  // Returns false if the request does not fit the candidate. With other settings, such as a slow
+  // network, a correct protocol may miss the deadlines of a swarm.
+  bool add_changed(const ScenarioCandidate& candidate, ScenarioRole role, RequestedChange change) {
+    if (change == RequestedChange::scenario || !changes_scenario(request_)) return false;
+    try {
+      std::optional<Scenario> one = load(candidate, request_);
+      if (!one || (change == RequestedChange::settings && may_have_timing_demands(*one, registry_)))
+        return false;
+      add(std::move(*one), role, true);
+      return true;
+    } catch (const InputError&) {
+      return false;
+    }
+  }
+
+  void add_as_written(const ScenarioCandidate& candidate) {
+    if (std::optional<Scenario> one = load(candidate, {}))
+      add(std::move(*one), ScenarioRole::further_swarm, false);
+  }
+
+  std::vector<CampaignScenario> take() { return std::move(all_); }
+
+ private:
+  std::optional<Scenario> load(const ScenarioCandidate& candidate,
+                               const ScenarioRequest& request) const {
+    Scenario out = GivenInputs(registry_, {}).load_candidate(candidate, request);
+    if (out.protocol != protocol_called(registry_, word_) || out.expect.verdict != Verdict::pass)
+      return std::nullopt;
+    prepare_groups(out, registry_);
+    return out;
+  }
+
+  // A token selects the first swarm with its mark, so a later one has to be named by its file.
+  void add(Scenario one, ScenarioRole role, bool has_options) {
+    const bool has_own_mark = marks_.insert(scenario_mark(one)).second;
+    if (!texts_.insert(text_without_name(one.tree)).second ||
+        (!has_own_mark && role == ScenarioRole::mutant_scenario))
+      return;
+    const std::string name = shell_word(has_own_mark ? word_ : one.source);
+    all_.push_back({.scenario = std::move(one),
+                    .path = word_,
+                    .arguments = has_options ? name + options_ : name,
+                    .role = role,
+                    .detail = {.has_options = has_options}});
+  }
+
+  const Registry& registry_;
+  std::string word_, options_;
+  ScenarioRequest request_;
+  std::set<uint64_t> marks_;
+  std::set<std::string> texts_;
+  std::vector<CampaignScenario> all_;
+};
+
+// A token may be of the scenario that had this name before a story replaced it.
+std::optional<Scenario> replaced_scenario_of(const SeedToken& token, const Registry& registry,
+                                             const std::filesystem::path& path,
+                                             const ScenarioRequest& request) try {
+  const std::string name = "until_0_10" / path.parent_path().filename() / path.stem();
+  if (!find_named_scenario(registry, name).found()) return std::nullopt;
+  Scenario out = load_request(registry, name, request);
+  return belongs_to(token, out) ? std::optional(std::move(out)) : std::nullopt;
+} catch (const InputError&) {
+  return std::nullopt;
 }
 
 }  // namespace
 
-Warnings omitted_swarm_warnings(const Registry& registry,
-                                const std::vector<CampaignScenario>& campaign,
-                                const ScenarioRequest& request, bool has_inputs, bool wants_all) {
-  Warnings out;
-  for (const CampaignScenario& main : campaign) {
-    if (main.role != ScenarioRole::main) continue;
-    const std::vector<std::string> names = omitted_swarms(registry, main, campaign);
-    if (names.empty()) continue;
-    const RequestedChange change =
-        has_inputs ? RequestedChange::scenario : requested_change(request, main.scenario, registry);
-    const bool is_changed = change != RequestedChange::none;
-    if (wants_all && !is_changed && !main.scenario.group().plan.mutants.empty()) continue;
-    const std::string swarms = "these swarms of " + main.path;
-    const bool is_generated = main.scenario.source == main.path;
-    if (change == RequestedChange::scenario || is_generated || (is_changed && wants_all)) {
-      out.push_back(
-          {swarms + " need their own faults and settings, and are left out: " + join(names, ", ")});
-      continue;
-    }
-    // A saved campaign keeps its swarms, and shards cannot share a random seed.
-    const CommandChange all{is_changed ? "for all that fit" : "for all swarms",
-                            {{"--seed"}, {"--seeds"}, {"--resume"}, {"--shard"}, {"--report"}},
-                            {{"--seed", "random"}}};
-    out.push_back({swarms + " are left out: " + join(names, ", "), all});
-  }
-  return out;
+const Protocol* whole_system_called(const Registry& registry, const std::string& word) {
+  return may_be_scenario_name(word) ? registry.find(protocol_called(registry, word)) : nullptr;
 }
 
 std::vector<CampaignScenario> further_scenarios(const Registry& registry, const std::string& word,
                                                 const ScenarioRequest& request,
-                                                const Scenario& main) {
+                                                const Scenario& main, bool has_inputs) {
+  const Protocol* protocol = whole_system_called(registry, word);
+  if (protocol == nullptr) return {};
   const auto [files, text] = find_named_scenario(registry, word);
-  const bool names_system = protocol_called(registry, word) == main.protocol;
-  const bool is_main = text.empty() ? is_listed(main.source, files) : names_system;
-  if (!is_main || main.expect.verdict != Verdict::pass) return {};
-  const RequestedChange change = requested_change(request, main, registry);
-  if (change == RequestedChange::scenario) return {};
-  ScenarioRequest adapted = request;
-  if (!request.settings.empty())  // the probes may need the swarm's own values
-    adapted.settings.push_back({"/reach", "[]"});
-  std::vector<CampaignScenario> out;
-  std::set<uint64_t> marks{scenario_mark(main)};
-  const auto add = [&](const ScenarioCandidate& candidate, ScenarioRole role) {
-    try {
-      Scenario one = GivenInputs(registry, {}).load_candidate(candidate, adapted);
-      if (one.protocol != main.protocol || one.expect.verdict != Verdict::pass) return;
-      prepare_groups(one, registry);
-      if (change == RequestedChange::settings && may_have_timing_demands(one, registry)) return;
-      if (marks.insert(scenario_mark(one)).second)
-        out.push_back({.scenario = std::move(one), .path = word, .role = role});
-    } catch (const InputError&) {
-      if (request.settings.empty() && request.mutants.empty()) throw;
-    }
-  };
+  // If the options needed a scenario of their own, they fit no swarm.
+  const bool is_swarm = !text.empty() || is_listed(main.source, files);
+  const RequestedChange change = is_swarm && !has_inputs && main.expect.verdict == Verdict::pass
+                                     ? requested_change(request, main, registry)
+                                     : RequestedChange::scenario;
+  SystemSwarms swarms(registry, word, request, main);
+  std::vector<ScenarioCandidate> unfit;
   for (const std::string& file : files) {
-    if (file != main.source) add(swarm_candidate(file), ScenarioRole::further_swarm);
+    const ScenarioCandidate swarm = swarm_candidate(file);
+    if (file != main.source && !swarms.add_changed(swarm, ScenarioRole::further_swarm, change))
+      unfit.push_back(swarm);
   }
-  // With other settings, such as a slow network, a correct protocol may not respond in time.
-  if (names_system && change == RequestedChange::none) {
-    if (const std::string swarm = action_swarm(*registry.find(main.protocol), registry);
-        !swarm.empty())
-      add({word, swarm}, ScenarioRole::further_swarm);
-  }
-  if (const auto own = mutant_candidate(registry, word, request, main.protocol))
-    add(*own, ScenarioRole::mutant_scenario);
-  return out;
+  const ScenarioCandidate actions{word, action_swarm(*protocol, registry)};  // it has deadlines
+  if (!actions.text.empty() && (change != RequestedChange::none ||
+                                !swarms.add_changed(actions, ScenarioRole::further_swarm, change)))
+    unfit.push_back(actions);
+  for (const ScenarioCandidate& swarm : unfit) swarms.add_as_written(swarm);
+  if (const auto own = mutant_candidate(registry, word, request, protocol->name))
+    swarms.add_changed(*own, ScenarioRole::mutant_scenario, change);
+  return swarms.take();
 }
 
-Scenario load_for_seed(const Registry& registry, const std::string& path, ScenarioRequest request,
-                       const std::vector<std::string>& inputs, const std::string& seed) {
+Scenario load_for_seed(const Registry& registry, const std::string& path,
+                       const ScenarioRequest& request, const std::vector<std::string>& inputs,
+                       const std::string& seed) {
   if (!is_seed_token(seed)) return load_request(registry, path, request, inputs);
   const PathClaimScope claims;
   const SeedToken token = read_seed_token(seed);
-  request.saved_rules = token.rules;
+  if (auto replaced = replaced_scenario_of(token, registry, path, request))
+    return std::move(*replaced);
   Scenario main = load_request(registry, path, request, inputs);
   if (!inputs.empty() || belongs_to(token, main)) return main;
   for (CampaignScenario& each : further_scenarios(registry, path, request, main)) {
-    if (belongs_to(token, each.scenario)) return std::move(each.scenario);
+    if (each.detail.has_options == changes_scenario(request) && belongs_to(token, each.scenario))
+      return std::move(each.scenario);
   }
   return main;
 }

@@ -6,25 +6,27 @@
 
 #include "sim/explore/campaign/run_one.h"
 #include "sim/scenario/request/request.h"
-#include "tools/files/warning_sink.h"
 
 namespace ordain::api {
 
-// `main` was loaded from `word` with `request`. Returns the system's other swarms that fit the
-// request, the swarm of its actions, and then the requested mutant's own scenario. All have the
-// protocol of `main`, expect a pass, and differ in their tokens. Returns nothing unless the word
-// names a system.
+// Returns the protocol of which `word` names the whole system, or null.
+const Protocol* whole_system_called(const Registry& registry, const std::string& word);
+
+inline bool changes_scenario(const ScenarioRequest& request) {
+  return !request.settings.empty() || !request.mutants.empty() || !request.faults.empty();
+}
+
+// `main` was loaded from `word` with `request`, and with --input if `has_inputs`. Returns the
+// system's other swarms, including that of its actions: first those that the request fits, and then
+// the rest as they are written. The requested mutant's own scenario comes last. All have the
+// system's protocol and expect a pass. Returns nothing unless the word names a system.
 std::vector<CampaignScenario> further_scenarios(const Registry& registry, const std::string& word,
                                                 const ScenarioRequest& request,
-                                                const Scenario& main);
-
-// Names the swarms of each system that the campaign lacks, unless only a mutant rules them out.
-Warnings omitted_swarm_warnings(const Registry& registry,
-                                const std::vector<CampaignScenario>& campaign,
-                                const ScenarioRequest& request, bool has_inputs, bool wants_all);
+                                                const Scenario& main, bool has_inputs = false);
 
 // Loads the scenario for a value of --seed. A token selects among a system's scenarios.
-Scenario load_for_seed(const Registry& registry, const std::string& path, ScenarioRequest request,
-                       const std::vector<std::string>& inputs, const std::string& seed);
+Scenario load_for_seed(const Registry& registry, const std::string& path,
+                       const ScenarioRequest& request, const std::vector<std::string>& inputs,
+                       const std::string& seed);
 
 }  // namespace ordain::api

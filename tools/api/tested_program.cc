@@ -132,23 +132,22 @@ TestedProgram::TestedProgram(const Registry& registry,
   is_bundled_ = has_only_bundled_protocols() && seen.size() == 1 && seen.contains(nullptr);
 }
 
-void TestedProgram::require_same(const std::string& file, const ProgramHashes& saved) const {
+void TestedProgram::require_same(const std::string& file, const ProgramHashes& saved,
+                                 std::vector<VerdictReason>& doubts) const {
   if (saved.empty()) {
     if (is_bundled_) return;
-    return report_warning(file +
-                          ": this file is from an older release and does not identify the "
-                          "tested program; remove it if the program has changed");
+    doubts.push_back({VerdictRule::limits,
+                      file + " is from an older release and does not identify the tested program, "
+                             "which may have changed; remove it and run `fuzz` again"});
+    return;
   }
   const auto is_of_program = [](const auto& entry) { return entry.first != kOwnCode; };
-  ProgramHashes comparable = saved;
   if (std::none_of(hashes_.begin(), hashes_.end(), is_of_program) &&
-      std::erase_if(comparable, is_of_program) > 0) {
-    report_warning(file +
-                   ": the tested program was not checked for changes since these runs; name it "
-                   "with --bin or --cluster");
-    if (comparable.empty()) return;
+      std::any_of(saved.begin(), saved.end(), is_of_program)) {
+    throw InputError(file, Problem{"", "these runs tested a program, which may have changed", "",
+                                   "name it with --bin or --cluster"});
   }
-  const std::set<std::string> changed = changed_names(comparable, {hashes_.begin(), hashes_.end()});
+  const std::set<std::string> changed = changed_names(saved, {hashes_.begin(), hashes_.end()});
   if (changed.empty()) return;
   // A campaign over the bundled protocols continues after an upgrade, and on other platforms.
   if (is_bundled_) return report_warning(file + ": it has runs from another build of Ordain");

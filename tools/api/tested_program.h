@@ -20,8 +20,10 @@ class TestedProgram {
                 const CampaignOptions& options, const Control& control);
 
   const ProgramHashes& hashes() const { return hashes_; }
-  // Throws InputError if the runs in `file` tested another program. Files may have moved.
-  void require_same(const std::string& file, const ProgramHashes& saved) const;
+  // Throws InputError if the runs in `file` tested another program. Files may have moved. Adds to
+  // `doubts` if the file does not say which program they tested.
+  void require_same(const std::string& file, const ProgramHashes& saved,
+                    std::vector<VerdictReason>& doubts) const;
 
  private:
   ProgramHashes hashes_;

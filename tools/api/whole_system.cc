@@ -1,8 +1,8 @@
 #include "tools/api/whole_system.h"
 
 #include <algorithm>
+#include <filesystem>
 
-#include "sim/base/quirks/campaigns.h"
 #include "sim/explore/campaign/conclude.h"
 #include "sim/explore/campaign/execute.h"
 #include "sim/explore/campaign/lost_run.h"
@@ -10,11 +10,10 @@
 #include "sim/scenario/prepare_groups.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/systems.h"
-#include "tools/api/loading/scenario_names.h"
 #include "tools/api/loading/system_folder.h"
 #include "tools/api/requests.h"
 #include "tools/files/command_line.h"
-#include "tools/files/warnings.h"
+#include "tools/files/scenario_files.h"
 
 namespace ordain::api {
 namespace {
@@ -27,39 +26,53 @@ RunSummary unanswered_run(const Scenario& scenario, const WorkResult& result) {
   return out;
 }
 
-std::string missing_folder_text(const Protocol& protocol) {
-  return "no folder \"scenarios\" has a swarm.json for " + protocol.name;
+// Returns null unless the scenario is the main one of a whole system.
+const Protocol* whole_system_of(const CampaignScenario& main, const Registry& registry) {
+  return main.detail.is_whole_system ? registry.find(protocol_called(registry, main.path))
+                                     : nullptr;
 }
 
 std::vector<std::string> single_scenarios_of(const Registry& registry,
                                              const std::vector<CampaignScenario>& campaign) {
   std::vector<std::string> out;
   for (const CampaignScenario& main : campaign) {
-    if (!main.detail.is_whole_system) continue;
-    const Protocol& protocol = *registry.find(main.scenario.protocol);
-    if (protocol.uses_project_scenarios && project_swarms(protocol).empty())  // only in `merge`
-      report_warning(missing_folder_text(protocol) + ", so the project's scenarios do not run");
-    const std::vector<std::string> names = single_scenarios(protocol, registry);
+    const Protocol* protocol = whole_system_of(main, registry);
+    if (protocol == nullptr) continue;
+    const std::vector<std::string> names = single_scenarios(*protocol, registry);
     out.insert(out.end(), names.begin(), names.end());
   }
   return out;
 }
 
+// Returns "" if nothing is missing.
+std::string missing_part(const Protocol& protocol) {
+  const BundledSystem* system = bundled_system(protocol);
+  if (system == nullptr) {
+    const bool is_missing = protocol.uses_project_scenarios && project_swarms(protocol).empty();
+    return is_missing ? "no folder \"scenarios\" has a swarm.json for " + protocol.name : "";
+  }
+  const std::filesystem::path folder = bundled_folder();
+  if (folder.empty()) return "this program cannot find the bundled scenarios";
+  for (const std::string& name : declared_swarms(*system)) {
+    const std::filesystem::path file = folder / (name + ".json");
+    std::error_code none;
+    if (!std::filesystem::exists(file, none)) return "the swarm " + file.string() + " is missing";
+  }
+  return "";
+}
+
 }  // namespace
 
-bool names_whole_system(const Registry& registry, const std::string& word,
-                        const ScenarioRequest& request) {
-  const Protocol* protocol = registry.find(protocol_called(registry, word));
-  if (protocol == nullptr || !may_be_scenario_name(word) || !request.settings.empty() ||
-      !request.mutants.empty() || !request.faults.empty() ||
-      request.saved_rules.has(quirk::no_swarm_variants))
-    return false;
-  const size_t files = find_named_scenario(registry, word).files.size();
-  if (const BundledSystem* system = bundled_system(*protocol))
-    return files == declared_swarms(*system).size();
-  if (files > 0 || !protocol->uses_project_scenarios) return true;
-  report_warning(missing_folder_text(*protocol) + ", so the campaign uses the default swarm");
-  return false;
+void require_system_files(const Registry& registry, const std::vector<CampaignScenario>& campaign) {
+  for (const CampaignScenario& main : campaign) {
+    const Protocol* protocol = whole_system_of(main, registry);
+    const std::string missing = protocol != nullptr ? missing_part(*protocol) : "";
+    if (missing.empty()) continue;
+    throw InputError(main.path,
+                     Problem{"", missing, "a system's name means all of its swarms and scenarios",
+                             "run this command beside the complete folder \"scenarios\", or give "
+                             "`fuzz` the file of one swarm"});
+  }
 }
 
 std::vector<ordain::detail::SingleRun> run_single_scenarios(

@@ -15,7 +15,6 @@
 #include "tools/cli/campaign_end.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/options/fault_options.h"
-#include "tools/cli/options/ignored_options.h"
 #include "tools/cli/options/shared_options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/reports/configuration_rows.h"
@@ -24,6 +23,7 @@
 #include "tools/cli/reports/json_report.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/subcommands.h"
+#include "tools/files/launchers.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/report_folder.h"
 #include "tools/files/shard_of_job.h"
@@ -34,8 +34,9 @@ namespace ordain::cli {
 namespace {
 
 constexpr const char* kFuzzExamples =
-    R"(A system's name stands for all of its swarms. With --seed N, --seeds or --runs,
-it stands for its main swarm. --seed random keeps all swarms, also with --runs.
+    R"(A system's name, such as raft, stands for all of its swarms and scenarios, and
+raft/swarm for its main swarm. Options such as --set change each swarm that they
+fit. Everything else runs as it is written.
 
 Each distinct failure is shrunk and saved in --out as a self-contained repro for
 `ordain replay`.
@@ -65,7 +66,6 @@ class FuzzJob : public JobOf<FuzzCommand> {
   void load_shard();
   api::FuzzOutcome run();
 
-  api::SystemScope scope_;
   std::vector<std::string> shard_variables_;
   std::optional<programs::ReadyClusters> ready_;
   std::optional<CampaignEnd> end_;  // a shard has none
@@ -94,9 +94,6 @@ void FuzzJob::settle_options() {
   if (!campaign.report.empty() && !campaign.resume.empty())
     throw CLI::ExcludesError("--resume", "--report");
   series.apply_seed_range(command.seed);
-  scope_.has_random_seed = command.has_random_seed;
-  scope_.further_swarms = scope_.has_random_seed || (!command.seed && series.runs == 0);
-  scope_.mutant_scenario = scope_.further_swarms || campaign.until_failure;
   campaign.first_seed = command.seed.value_or(campaign.first_seed);
   campaign.time = series.time.value_or(campaign.time);
   campaign.runs = series.runs > 0 || series.time ? series.runs
@@ -114,7 +111,7 @@ void FuzzJob::settle_options() {
   if (command.has("--strategy")) campaign.strategy = command.strategy.text;
   api::require_valid(campaign);
   if (!campaign.report.empty() || shard == "0/1") return;
-  if (shard.empty() && scope_.has_random_seed) return;  // each task gets its own seeds
+  if (shard.empty() && command.has_random_seed) return;  // each task gets its own seeds
   if (shard.empty()) return warn_if_launched_in_parallel();
   throw InputError("--shard", Problem{"", "a shard must write a report", "",
                                       "add --report FOLDER/, which `ordain merge` reads"});
@@ -161,7 +158,7 @@ bool is_empty_shard(const CampaignOptions& options, const std::vector<CampaignSc
   return options.runs != 0;
 }
 
-// Describes how much a shard ran, and where its report is. The verdict is for `merge`.
+// Describes how much a shard ran, and where its report is.
 Report shard_report(const Job& job, const api::FuzzOutcome& result, const CampaignOptions& options,
                     const std::vector<std::string>& variables) {
   const CampaignOutcome& outcome = result.campaign;
@@ -178,7 +175,7 @@ Report shard_report(const Job& job, const api::FuzzOutcome& result, const Campai
     return "shard " + std::to_string(shard.number) + "/" + std::to_string(shard.of) + ": " +
            count(runs, "run") + ", " + count(failures, "distinct failure") +
            "\n  report for `merge`: " + options.report +
-           "\n  a shard exits with 0 even after failures; `merge` gives the verdict\n" +
+           "\n  `merge` gives the campaign's verdict, and saves the repros\n" +
            (outcome.interrupted ? "  it was interrupted; the same command continues it\n" : "") +
            (unfinished.empty() ? "" : "  unfinished seeds: " + join(unfinished, ", ") + "\n") +
            (outcome.resumed_runs == 0 ? ""
@@ -201,41 +198,50 @@ Report shard_report(const Job& job, const api::FuzzOutcome& result, const Campai
     out.field("shard_variables", variables);
     if (outcome.resumed_runs > 0) out.field("resumed_runs", outcome.resumed_runs);
   };
-  return job.report(outcome.interrupted ? kInterruptedStatus : 0,
+  return job.report(outcome.interrupted ? kInterruptedStatus : static_cast<int>(result.status),
                     {text, [&] { return report_line(members); }});
 }
 
-Warning implied_shard_warning(const FuzzCommand& command) {
+// Some CI systems set a launcher's variables in every job, so those of a single task do not make a
+// shard of a command that seems to ask for JSON or XML.
+void require_shard(const FuzzCommand& command) {
   const std::string& report = command.campaign.report;
-  CommandChange whole{"for the verdict", {{"--report"}}};
-  if (report.ends_with(".json") && !command.has("--format")) whole.added = {{"--format", "json"}};
-  if (report.ends_with(".xml") && !command.has("--junit")) whole.added = {{"--junit", report}};
-  return {
-      "--report makes this command a shard, which writes a binary file for `merge` and exits with "
-      "0 even after failures",
-      whole};
+  const std::string advice = report.ends_with(".json")  ? "for JSON, use --format json"
+                             : report.ends_with(".xml") ? "for JUnit XML, use --junit FILE"
+                                                        : "";
+  const auto is_parallel = [](const Launcher& launcher) { return launcher.numbering.count != 1; };
+  const std::vector<Launcher> launchers = find_launchers();
+  if (advice.empty() ? !launchers.empty() : std::ranges::any_of(launchers, is_parallel)) return;
+  throw InputError(
+      "--report",
+      Problem{"", "\"" + report + "\" is no HTML file, and this command is no shard",
+              "expected FILE.html, or --shard K/N for a report that `merge` reads",
+              advice.empty() ? "--out FOLDER chooses where the repros are saved" : advice});
 }
 
 void FuzzJob::load_shard() {
+  if (command.shard.empty()) require_shard(command);
+  for (const char* option : {"--junit", "--out", "--shrink-time", "--shrink-replays"}) {
+    if (!command.has(option)) continue;
+    throw InputError(option, Problem{"", "a shard writes only its own report", "",
+                                     "pass this option to `merge`"});
+  }
+  if (names_html_file(command.campaign.report)) {
+    throw InputError("--report", Problem{"", "a shard's report is not HTML", "",
+                                         "name a folder here, and the page in `merge --report`"});
+  }
   const JobShard job = shard_of_job(command.shard, command.campaign.report);
-  if (scope_.has_random_seed && job.shard.of > 1) {
+  if (command.has_random_seed && job.shard.of > 1) {
     throw InputError("--seed random",
                      Problem{"", "all shards need the same first seed", "",
                              "give each the same number, or leave out --shard and --report, so "
                              "that each task fuzzes its own new seeds"});
   }
-  if (command.shard.empty() &&
-      (job.variables.empty() || job.report.ends_with(".json") || job.report.ends_with(".xml")))
-    printer.warn({implied_shard_warning(command)});
   command.campaign.shard = job.shard;
   command.campaign.report = job.report;
   shard_variables_ = job.variables;
   bind({.campaigns = {job.report, peer_report_of(job.report)},
         .shard_group = shard_group_of(job.report)});
-  printer.warn(ignored_options(command, "--junit --out --no-shrink --shrink-time --shrink-replays",
-                               "in a shard; pass this option to `merge`"));
-  if (names_html_file(job.report))
-    printer.warn({{"--report: a shard's report is not HTML; `merge --report` writes HTML"}});
 }
 
 FuzzJob::FuzzJob(FuzzCommand& parsed, Printer& to) : JobOf(parsed, to) {
@@ -251,8 +257,8 @@ FuzzJob::FuzzJob(FuzzCommand& parsed, Printer& to) : JobOf(parsed, to) {
   ready_.emplace();
   catch_interrupts();
   loaded_ = api::load_campaign(registry, command.paths, command.scenario.request,
-                               command.scenario.inputs, command.campaign, scope_);
-  printer.warn(loaded_.warnings);
+                               command.scenario.inputs);
+  loaded_.has_random_seed = command.has_random_seed;
   sets_own_checkpoint_ = true;  // workers do the search, which may have taken hours
   loaded_.after_search = [this] { checkpoint(); };
 }
@@ -284,6 +290,8 @@ Report FuzzJob::execute() {
       out.add(warnings_about(each.scenario, each.scenario.story->warnings));
   }
   for (size_t i = 0; i < outcome.campaign.scenarios.size(); ++i) {
+    if (outcome.scenarios[i].detail.has_options != outcome.scenarios[0].detail.has_options)
+      continue;
     out.add(fault_warnings(registry, request.selected_faults(), outcome.scenarios[i].scenario,
                            outcome.campaign.scenarios[i].evidence, outcome.scenarios.size() > 1));
   }
@@ -311,9 +319,9 @@ void add_fuzz_verb(Parser& parser) {
   add_setting_options(verb, command.scenario.request);
   add_fault_options(verb, command.scenario.request);
   add_input_option(verb, command.scenario.inputs);
-  verb.add_option(
-          "--runs", command.series.runs,
-          "runs of each scenario; default: 1000 (100 for programs), or as many as --time allows")
+  verb.add_option("--runs", command.series.runs,
+                  "runs of each scenario or main swarm; default: 1000 (100 for programs), or as "
+                  "many as --time allows")
       ->check(CLI::Range(uint64_t{1}, uint64_t{1'000'000'000'000}))
       ->option_text("N");
   add_seed_option(verb, command, "1; each further run uses the next seed");
@@ -333,8 +341,8 @@ void add_fuzz_verb(Parser& parser) {
                   "Slurm, MPI, Kubernetes or CI")
       ->option_text("K/N");
   verb.add_option("--report", campaign.report,
-                  "FILE.html: write the result as a page; any other file or folder gets a shard's "
-                  "report, and `merge` gives the result")
+                  "FILE.html: write the result as a page; in a shard, the file or folder of its "
+                  "report for `merge`")
       ->option_text("FILE");
   command.add_time(verb, "--run-time", command.run_time,
                    "CPU time after which a run is abandoned; default: 60s (10m for programs)");

@@ -8,9 +8,7 @@
 #include "sim/base/text.h"
 #include "sim/explore/campaign/record_file.h"
 #include "sim/explore/campaign/shard_report.h"
-#include "sim/run/export/event_text.h"
 #include "tools/files/path_claims.h"
-#include "tools/files/warnings.h"
 
 namespace ordain {
 namespace {
@@ -72,11 +70,8 @@ class ReportSearch {
     const Records records = read_records(path.string());
     const std::optional<ShardHeader> header = read_shard_header(path.string(), records.head);
     if (!header) {
-      return report_warning(path.string() + ": skipped, because it is damaged");
-    }
-    if (records.bytes < fs::file_size(path, none)) {
-      report_warning(path.string() + ": damaged or truncated after " +
-                     count(records.items.size(), "block") + "; the rest is ignored");
+      throw InputError(path.string(), Problem{"", "this shard report is truncated or damaged", "",
+                                              "remove it, and run that shard again"});
     }
     reports_.push_back(path.string());
     shards_.insert(header->shard.number);
@@ -84,11 +79,10 @@ class ReportSearch {
   }
 
   // Names the files in which a missing report may be.
-  void warn_of_packed_files() const {
-    if (shards_.size() >= expected_) return;
-    for (const std::string& path : packed_) {
-      report_warning(path + ": skipped; unpack it if it holds a report");
-    }
+  void refuse_packed_reports() const {
+    if (shards_.size() >= expected_ || packed_.empty()) return;
+    throw InputError("merge", Problem{"", "a shard's report is missing", "",
+                                      "unpack " + join(packed_, ", ") + " if it is there"});
   }
 
   const std::vector<std::string>& reports() const { return reports_; }
@@ -186,11 +180,11 @@ std::vector<std::string> find_shard_reports(const std::vector<std::string>& path
     }
     search.add(path);
   }
-  search.warn_of_packed_files();
+  search.refuse_packed_reports();
   if (search.reports().empty()) {
-    throw InputError(join(paths, ", "), Problem{"", "no shard report was found",
-                                                "merge reads the files that fuzz --report writes",
-                                                "unpack archives first"});
+    throw InputError(join(paths, ", "),
+                     Problem{"", "no shard report was found",
+                             "merge reads the files that fuzz --report writes", ""});
   }
   return search.reports();
 }

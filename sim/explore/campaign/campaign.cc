@@ -77,7 +77,8 @@ class Campaign {
       storms_.add_scenario(track.system, each.role);
     }
     if (!options.resume.empty()) open_resume_file(resume_head(scenarios, options));
-    if (!options.report.empty()) open_report(shard_head(scenarios, options, block_size_));
+    if (!options.report.empty())
+      open_report(shard_head(scenarios, options, block_size_, saved.engine));
     for (const Track& track : tracks_) resumed_runs_ += track.tally.outcome().runs;
     unsaved_hashes_.clear();
     if (is_saved() && options.identify_program) {
@@ -95,6 +96,8 @@ class Campaign {
     }
     CampaignOutcome out;
     out.interrupted = options_.stop && options_.stop();
+    if (options_.runs == 0 && !out.interrupted) remember(report_, encode_block({0, kEndOfShard}));
+    remember(report_, "");
     out.trouble = trouble_;
     out.resumed_runs = resumed_runs_;
     out.block_size = block_size_;
@@ -410,6 +413,7 @@ void Campaign::remember(std::unique_ptr<RecordFile>& file, const std::string& re
 
 // A block that this shard has run before it was started again.
 void Campaign::know(const BlockReport& block) {
+  if (block.block == kEndOfShard) return;
   Track& track = tracks_.at(block.scenario);
   note_hashes(block.program);
   track.tally.add(block.outcome);
@@ -486,9 +490,8 @@ CampaignOutcome run_campaign(const std::vector<CampaignScenario>& scenarios,
                              const Registry& registry, const CampaignOptions& options) {
   CampaignOptions continued = options;
   const SavedCampaign saved = saved_campaign(options);
-  if (options.strategy == kDefaultStrategy && saved.strategy == "portfolio") {
+  if (options.strategy == kDefaultStrategy && saved.strategy == "portfolio")
     continued.strategy = "portfolio";
-  }
   CampaignOutcome out = Campaign(scenarios, registry, continued, saved).run();
   settle_systems(scenarios, out);
   return out;

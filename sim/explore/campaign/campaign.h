@@ -138,11 +138,6 @@ struct CampaignOutcome {
   detail::SystemOutcome detail{};
 };
 
-// If an earlier engine began the campaign's resume file or reports, gives each scenario the default
-// swarm that is saved there. The saved runs are only reproducible with that swarm.
-void keep_saved_swarms(std::vector<CampaignScenario>& scenarios, const Registry& registry,
-                       const CampaignOptions& options);
-
 // Throws InputError when the file to resume or report to cannot be used or belongs to another
 // campaign.
 CampaignOutcome run_campaign(const std::vector<CampaignScenario>& scenarios,

@@ -20,6 +20,8 @@ struct ResumeHeader {
   std::vector<std::string> scenarios;
 };
 
+std::string text_in_header(const CampaignScenario& each, const CampaignOptions& options);
+
 std::string resume_head(const std::vector<CampaignScenario>& scenarios,
                         const CampaignOptions& options);
 

@@ -57,8 +57,8 @@ void check_coverage(const std::vector<CampaignScenario>& scenarios, const Regist
                     CampaignOutcome& outcome, const std::string& strategy) {
   for (const SystemRange& system : system_ranges(scenarios)) {
     const CampaignScenario& main = scenarios[system.first];
-    bool is_whole =
-        main.detail.is_whole_system && strategy == kDefaultStrategy && !outcome.interrupted;
+    bool is_whole = main.detail.is_whole_system && !main.detail.has_options &&
+                    strategy == kDefaultStrategy && !outcome.interrupted;
     Tally sum{Scenario{}};
     for (size_t i = system.first; i < system.end; ++i) {
       ScenarioOutcome& each = outcome.scenarios[i];

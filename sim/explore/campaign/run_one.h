@@ -13,10 +13,13 @@ namespace ordain {
 enum class ScenarioRole : uint8_t { main, further_swarm, mutant_scenario };
 
 namespace detail {
-// What the command has shown about a main scenario. A shard's report keeps it for `merge`.
+// What the command has shown about a scenario. A shard's report keeps it for `merge`.
 struct CampaignScope {
-  bool is_whole_system = false;  // the campaign has all of its system's swarms, unchanged
-  std::string size_advice{};     // see sim/scenario/swarm/cluster_size.h
+  bool is_whole_system = false;  // it is the main swarm of a system with all of its scenarios
+  bool has_options =
+      false;  // such as --set or --mutant, which change only the swarms that they fit
+  std::string size_advice{};  // see sim/scenario/swarm/cluster_size.h
+  std::string saved_text{};   // in the header of an earlier engine's campaign; otherwise empty
 };
 }  // namespace detail
 

@@ -1,5 +1,6 @@
 #include "sim/explore/campaign/same_campaign.h"
 
+#include "sim/base/error.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/saved_inputs.h"
 
@@ -16,13 +17,13 @@ bool has_same_scenarios(const std::string& file, const std::vector<std::string>&
     const Value tree = read_json(saved[i], file);
     const Value* path = tree.at_pointer(place + "/files/0/path");
     if (path == nullptr) path = tree.at_pointer(place + "/0/name");
-    throw OtherInputError(
-        file, Problem{place,
-                      "its runs read a different input from the rest of the campaign" +
-                          (path == nullptr ? "" : " (" + write_value_inline(*path) + ")"),
-                      "",
-                      "run with the same files (--input " + comparison.input +
-                          "=PATH), or start a new file"});
+    throw InputError(file,
+                     Problem{place,
+                             "its runs read a different input from the rest of the campaign" +
+                                 (path == nullptr ? "" : " (" + write_value_inline(*path) + ")"),
+                             "",
+                             "run with the same files (--input " + comparison.input +
+                                 "=PATH), or start a new file"});
   }
   return true;
 }

@@ -12,7 +12,6 @@
 #include "sim/base/text_encoding.h"
 #include "sim/explore/campaign/guided_run.h"
 #include "sim/run/engine_version.h"
-#include "sim/scenario/request/requested_faults.h"
 #include "sim/scenario/saved_inputs.h"
 #include "sim/scenario/story/playground.h"
 #include "sim/scenario/swarm/drawn_story.h"
@@ -137,7 +136,11 @@ uint64_t mark_of_tree(Value tree, EngineRules rules) {
 
 Value tree_as_written(const Scenario& scenario, EngineRules rules = {}) {
   Value tree = scenario.unexpanded ? *scenario.unexpanded : scenario.tree;
-  restore_old_selection(tree, rules);
+  if (!rules.has(quirk::process_kills_lose_writes) || tree.at_pointer("/swarm/stops") == nullptr)
+    return tree;
+  Value& swarm = *tree.find("swarm");  // --nemesis did not choose how nodes stop
+  swarm.erase("stops");
+  if (swarm.keys.size() == 1) swarm = Value::string("default");
   return tree;
 }
 

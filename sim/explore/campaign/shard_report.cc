@@ -10,6 +10,7 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/account_wire.h"
+#include "sim/explore/campaign/campaign_header.h"
 #include "sim/explore/campaign/record_file.h"
 #include "sim/explore/campaign/same_campaign.h"
 #include "sim/explore/campaign/storms.h"
@@ -63,14 +64,20 @@ struct ReportedCampaign {
       roles[i] = static_cast<ScenarioRole>(role);
     }
     scopes.resize(texts.size());
-    for (size_t i = 0; i < scopes.size() && !in.at_end(); ++i)  // since engine 0.14
-      scopes[i] = {in.number() != 0, in.text()};
+    for (size_t i = 0; i < scopes.size() && !in.at_end(); ++i) {  // since engine 0.14
+      scopes[i].is_whole_system = in.number() != 0;
+      scopes[i].size_advice = in.text();
+    }
+    marks_its_end = !in.at_end();  // since engine 0.15
+    for (size_t i = 0; marks_its_end && i < scopes.size(); ++i)
+      scopes[i].has_options = in.number() != 0;
   }
 
   CampaignOptions options;
   std::vector<std::string> paths, texts;  // of its scenarios
   std::vector<ScenarioRole> roles;
   std::vector<detail::CampaignScope> scopes;
+  bool marks_its_end = false;  // with kEndOfShard
 };
 
 // All blocks of all files, in the order of their runs.
@@ -93,13 +100,16 @@ class Shards {
       heads_.emplace_back(file, head);
     }
     memory_ = std::min(memory_, head.memory);
-    const size_t scenarios = ReportedCampaign(head.campaign).texts.size();
+    const ReportedCampaign campaign(head.campaign);
+    bool has_ended = !campaign.marks_its_end, has_runs = false;
     int64_t wall_ms = 0;
     for (const std::string& record : records.items) {
       BlockReport block = decode_block(record, head.engine);
-      if (block.scenario >= scenarios) throw std::out_of_range("no such scenario");
+      if (campaign.marks_its_end) has_ended = block.block == kEndOfShard;
+      if (block.block == kEndOfShard) continue;
+      if (block.scenario >= campaign.texts.size()) throw std::out_of_range("no such scenario");
       if (head.block_size == BlockSize::one_run) block.outcome.span = block.block + 1;
-      if (block.outcome.runs > 0) busy_.insert(head.shard.number);
+      has_runs |= block.outcome.runs > 0;
       for (const DistinctFailure& failure : block.outcome.failures) {
         refuse_newer_engine(file, failure.first.engine);  // it may have continued an older file
       }
@@ -110,6 +120,9 @@ class Shards {
       if (block.outcome.runs >= kept.runs) kept = std::move(block.outcome);
     }
     there_.insert(head.shard.number);
+    std::error_code none;
+    if (has_ended && has_runs && records.bytes == std::filesystem::file_size(file, none))
+      finished_.insert(head.shard.number);
     longest_ms_ = std::max(longest_ms_, wall_ms);
   }
 
@@ -125,7 +138,8 @@ class Shards {
   std::vector<std::pair<std::string, ShardHeader>> heads_;  // with their files
   uint32_t of_ = 1;
   uint64_t memory_ = UINT64_MAX;  // the least, under which every exhausted run is exhausted again
-  std::set<uint32_t> there_, busy_;  // the shards that have a report, and those that have runs
+  std::set<uint32_t> there_;      // the shards that have a report
+  std::set<uint32_t> finished_;   // those whose report has runs, and is not cut short
   std::map<std::pair<uint64_t, uint64_t>, ScenarioOutcome> blocks_;
   std::map<std::string, ProgramHashes> programs_;
   int64_t longest_ms_ = 0;  // of any shard
@@ -218,7 +232,11 @@ MergedCampaign Shards::merge(const ReportedScenarioLoader& load) {
   out.programs = programs_;
   out.outcome.wall_ms = longest_ms_;
   for (uint32_t i = 0; out.options.runs == 0 && i < of_; ++i) {
-    if (!busy_.contains(i)) out.idle.push_back({i, of_});
+    if (finished_.contains(i)) continue;
+    object_to_pass(out.outcome.scenarios.front(),
+                   {VerdictRule::limits, shard_name({i, of_}) +
+                                             " has not finished, or its report is truncated or "
+                                             "damaged; run that shard's command again"});
   }
   return out;
 }
@@ -292,9 +310,9 @@ std::string differing_options(const ShardHeader& found, const ShardHeader& other
 }
 
 std::string shard_head(const std::vector<CampaignScenario>& scenarios,
-                       const CampaignOptions& options, BlockSize size) {
+                       const CampaignOptions& options, BlockSize size, std::string_view engine) {
   WireWriter campaign;
-  campaign.text(kEngineVersion);
+  campaign.text(engine.empty() ? kEngineVersion : engine);
   campaign.text(options.strategy);
   campaign.number(options.runs);
   campaign.number(options.first_seed);
@@ -303,7 +321,7 @@ std::string shard_head(const std::vector<CampaignScenario>& scenarios,
   campaign.number(options.workers.memory);
   campaign.list(scenarios, [&](const CampaignScenario& each) {
     campaign.text(each.path);
-    campaign.text(options.saved_text(each.scenario.tree));
+    campaign.text(text_in_header(each, options));
   });
   for (size_t i = 1; i < scenarios.size(); ++i)
     campaign.number(static_cast<uint64_t>(scenarios[i].role));
@@ -311,6 +329,7 @@ std::string shard_head(const std::vector<CampaignScenario>& scenarios,
     campaign.number(each.detail.is_whole_system ? 1 : 0);
     campaign.text(each.detail.size_advice);
   }
+  for (const CampaignScenario& each : scenarios) campaign.number(each.detail.has_options ? 1 : 0);
   WireWriter out;
   out.text(size == BlockSize::one_run ? kMarkOfSingleRuns : kMark);
   out.number(options.shard.number);

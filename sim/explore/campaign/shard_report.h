@@ -11,9 +11,10 @@
 
 namespace ordain {
 
-// The campaign and the shard, as they stand at the head of the file.
+// The campaign and the shard, as they stand at the head of the file. `engine` is the one that began
+// the campaign; empty: this one.
 std::string shard_head(const std::vector<CampaignScenario>& scenarios,
-                       const CampaignOptions& options, BlockSize size = BlockSize::many_runs);
+                       const CampaignOptions& options, BlockSize size, std::string_view engine);
 
 struct ShardHeader {
   Shard shard;
@@ -35,11 +36,14 @@ std::string differing_options(const ShardHeader& found, const ShardHeader& other
 bool begins_like_shard_report(const std::string& path);
 std::string shard_name(const Shard& shard);  // "shard 3/8"
 
+// The number of an empty block, with which a shard that has only a time limit says that it is done.
+inline constexpr uint64_t kEndOfShard = UINT64_MAX;
+
 struct BlockReport {
   uint64_t scenario = 0;
   uint64_t block = 0;
   int64_t wall_ms = 0;
-  ScenarioOutcome outcome;
+  ScenarioOutcome outcome{};
   ProgramHashes program{};  // those that no earlier block of the file has
 };
 std::string encode_block(const BlockReport& block);
@@ -49,7 +53,6 @@ struct MergedCampaign {
   std::vector<CampaignScenario> scenarios;
   CampaignOptions options;
   CampaignOutcome outcome;
-  std::vector<Shard> idle;  // the shards of a campaign without a run limit that reported no runs
   std::map<std::string, ProgramHashes> programs{};  // by the file of each shard that has runs
 };
 
@@ -57,8 +60,8 @@ struct MergedCampaign {
 using ReportedScenarioLoader = std::function<Scenario(
     const std::string& text, const std::string& path, const std::string& report)>;
 
-// Throws InputError where the files are not of one campaign, or a part of it is missing. A
-// shard may be there more than once.
+// Throws InputError where the files are not of one campaign, or a part of it is missing. With
+// only a time limit, an unfinished shard is an objection. A shard may be there more than once.
 MergedCampaign merge_shards(const std::vector<std::string>& files, const Registry& registry,
                             const ReportedScenarioLoader& load = {});
 

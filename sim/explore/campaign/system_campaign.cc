@@ -5,6 +5,7 @@
 #include <span>
 
 #include "sim/base/quirks/campaigns.h"
+#include "sim/base/text.h"
 #include "sim/explore/campaign/storms.h"
 #include "sim/explore/campaign/tally.h"
 #include "sim/explore/campaign/test_groups.h"
@@ -101,7 +102,26 @@ void settle_systems(const std::vector<CampaignScenario>& scenarios, CampaignOutc
   for (ScenarioOutcome& each : outcome.scenarios) mark_repeated_tests(each);
 }
 
+void object_to_pass(ScenarioOutcome& outcome, const VerdictReason& reason) {
+  if (!outcome.failures.empty() && !outcome.as_expected) return;
+  outcome.objections.insert(outcome.objections.begin(), reason);
+  outcome.as_expected = false;
+}
+
 void drop_unused_scenarios(std::vector<CampaignScenario>& scenarios, CampaignOutcome& outcome) {
+  for (const SystemRange& system : system_ranges(scenarios)) {
+    std::vector<std::string> unused;
+    bool has_ended = outcome.interrupted;
+    for (size_t i = system.first; i < system.end; ++i) {
+      has_ended |= !outcome.scenarios[i].failures.empty();
+      if (scenarios[i].role == ScenarioRole::further_swarm && outcome.scenarios[i].runs == 0)
+        unused.push_back(scenarios[i].scenario.name);
+    }
+    if (has_ended || unused.empty()) continue;
+    object_to_pass(outcome.scenarios[system.first],
+                   {VerdictRule::limits, "the time ended before any run of " + join(unused, ", ") +
+                                             "; raise --time, or name one swarm"});
+  }
   std::vector<CampaignScenario> used;
   std::vector<ScenarioOutcome> outcomes;
   for (size_t i = 0; i < scenarios.size(); ++i) {

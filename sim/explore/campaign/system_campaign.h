@@ -33,7 +33,11 @@ bool ends_system(const ScenarioOutcome& outcome, const CampaignOptions& options)
 // only follow from a search that ended early.
 void settle_systems(const std::vector<CampaignScenario>& scenarios, CampaignOutcome& outcome);
 
-// Removes the scenarios that finished no run, except main ones.
+// Makes the outcome undecided, unless it has a failure, which needs no further runs to be true.
+void object_to_pass(ScenarioOutcome& outcome, const VerdictReason& reason);
+
+// Removes the scenarios that finished no run, except main ones. Such a swarm is an objection,
+// unless a failure or an interrupt has ended its system's search.
 void drop_unused_scenarios(std::vector<CampaignScenario>& scenarios, CampaignOutcome& outcome);
 
 }  // namespace ordain

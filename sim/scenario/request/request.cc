@@ -57,24 +57,15 @@ void keep_old_semantics(Value& tree) {
     tree.set("fault_semantics", Value::string(std::string(rules.name())));
 }
 
-// Returns whether a token, a campaign or a setting selects the playground as it was before it had a
+// Returns whether a setting, as in a link of 0.11, selects the playground as it was before it had a
 // spare server. A file that itself has such old rules keeps its spare.
 bool predates_spare(const ScenarioRequest& request, const Value& tree) {
-  if (tree.at_pointer("/playground/spare") == nullptr || tree.find("fault_semantics") == nullptr ||
+  if (tree.at_pointer("/playground/spare") == nullptr ||
       rules_of_tree(tree).has(quirk::playground_without_spare))
     return false;
   Value changed = tree;
   apply_setting_list(changed, request.settings);
-  return request.saved_rules.has(quirk::playground_without_spare) ||
-         rules_of_tree(changed).has(quirk::playground_without_spare);
-}
-
-// A bundled playground always names the newest rules, so an older engine read its own there.
-void restore_playground_rules(Value& tree, EngineRules saved) {
-  const Value* named = tree.find("fault_semantics");
-  if (saved.are_old() && tree.find("playground") != nullptr && named != nullptr &&
-      named->text == EngineRules().name())
-    tree.set("fault_semantics", Value::string(std::string(saved.name())));
+  return rules_of_tree(changed).has(quirk::playground_without_spare);
 }
 
 bool mentions_crash_point(const Value& tree) {
@@ -156,7 +147,6 @@ Scenario resolve_request(Value tree, const std::string& source, const Registry& 
     if (swarm != nullptr) pin_setting(*swarm, setting.pointer);
   }
   if (predates_spare(request, tree)) tree = without_spare(std::move(tree));
-  restore_playground_rules(tree, request.saved_rules);
   apply_setting_list(tree, request.settings);
   if (!request.settings.empty()) to_standard_form(tree, source, registry, ambiguities);
   if (warnings != nullptr) *warnings = ambiguity_warnings(tree, request.settings, ambiguities);

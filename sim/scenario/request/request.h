@@ -14,9 +14,6 @@ struct ScenarioRequest {
   SettingList settings{};              // those within "overrides" take effect after sampling
   std::vector<std::string> mutants{};  // full or short names
   std::vector<std::string> faults{};   // the words of `fault_option`
-  // Those of the seed token or the saved campaign for which the scenario is read. A bundled name
-  // keeps the meaning that it had in their engine.
-  EngineRules saved_rules{};
   FaultOption fault_option = FaultOption::faults;
   bool unshrunk = false;  // of a shrunk repro's file, the loader takes the run as it was found
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "sim/base/quirks/scenarios.h"
 #include "sim/scenario/faults/byzantine_text.h"
 #include "sim/scenario/swarm/default_swarm.h"
 
@@ -192,15 +191,6 @@ void require_fault_effect(const Scenario& scenario, const SelectedFault& fault,
                       scenario.protocol + " does not tolerate this fault in " + scenario.source +
                           ", or the scenario sets it already",
                       "", "to inject it anyway, use --faults " + word_for_kind(fault.row->kind)});
-}
-
-bool restore_old_selection(Value& tree, EngineRules rules) {
-  if (!rules.has(quirk::process_kills_lose_writes) || tree.at_pointer("/swarm/stops") == nullptr)
-    return false;
-  Value& swarm = *tree.find("swarm");
-  swarm.erase("stops");
-  if (swarm.keys.size() == 1) swarm = Value::string("default");
-  return true;
 }
 
 }  // namespace ordain

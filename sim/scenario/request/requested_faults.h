@@ -22,8 +22,4 @@ void drop_unselected_liars(Scenario& scenario, const FaultSelection& selection,
 void require_fault_effect(const Scenario& scenario, const SelectedFault& fault,
                           const Registry& registry);
 
-// Gives an unexpanded tree the swarm that the same --nemesis selected under these rules. Returns
-// whether that is another one.
-bool restore_old_selection(Value& tree, EngineRules rules);
-
 }  // namespace ordain

@@ -31,10 +31,6 @@ DefaultSwarm with_default_swarm(Value tree, const std::string& source, const Reg
 // Returns the scenario's tree, with the workload and the cluster's size as its author wrote them.
 Value without_default_ranges(const Scenario& scenario);
 
-// Returns the scenario's tree with the expansion that an earlier release wrote into `saved`, or
-// nothing if the scenario does not ask for such a swarm.
-std::optional<Value> with_saved_expansion(const Scenario& scenario, const Value& saved);
-
 // Returns the names that "without" accepts.
 std::vector<std::string> default_swarm_kinds();
 

@@ -141,9 +141,4 @@ void confine_default_limits(Value& expanded, const Value& written) {
       Value::object().with("any", Value::array({limits})).with("chance", Value::string("100%")));
 }
 
-bool has_default_limit(const Value& expanded, const std::string& pointer) {
-  return expanded.at_pointer("/swarm/config" + pointer_step(kDefaultLimits) + "/any/0" +
-                             pointer_step(pointer)) != nullptr;
-}
-
 }  // namespace ordain

@@ -22,6 +22,5 @@ void decide_disturbance(Scenario& sample, const Scenario& scenario, const Regist
 // Moves the limits that the default swarm has added to `written` into a range of that swarm, so
 // that a run without the swarm lacks them too.
 void confine_default_limits(Value& expanded, const Value& written);
-bool has_default_limit(const Value& expanded, const std::string& pointer);
 
 }  // namespace ordain

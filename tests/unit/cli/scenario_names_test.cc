@@ -57,7 +57,7 @@ std::set<std::string> further_names(const std::string& word, const ScenarioReque
   const Scenario main = api::load_request(builtin_registry(), word, request);
   std::set<std::string> out;
   for (const auto& each : api::further_scenarios(builtin_registry(), word, request, main))
-    out.insert(each.scenario.name);
+    if (each.detail.has_options == api::changes_scenario(request)) out.insert(each.scenario.name);
   return out;
 }
 
@@ -77,7 +77,7 @@ TEST(ScenarioNames, ACampaignHasEachPassingSwarmOfItsProtocol) {
   }
 }
 
-TEST(ScenarioNames, ACampaignLeavesOutTheSwarmsThatDoNotFitItsOptions) {
+TEST(ScenarioNames, OptionsChangeOnlyTheSwarmsThatTheyFit) {
   const auto small = further_names("raft", {parse_settings({"nodes=3"})});
   EXPECT_TRUE(small.contains("raft_snapshots"));
   EXPECT_FALSE(small.contains("raft_actions"));

@@ -99,14 +99,5 @@ TEST(DefaultSwarm, PlacesFaultsWithinAShortJob) {
   EXPECT_GE(early, 7);
 }
 
-TEST(DefaultSwarm, ASavedExpansionMustHaveTheScenariosOwnEntries) {
-  const Value saved = with_swarm({"/swarm/loss=5%"}).tree;
-  EXPECT_TRUE(with_saved_expansion(with_swarm({"/swarm/loss=5%"}), saved));
-  EXPECT_FALSE(with_saved_expansion(with_swarm({"/swarm/loss=6%"}), saved));
-  const Scenario calm = with_swarm({R"(/swarm/without=["pauses"])"});
-  EXPECT_FALSE(with_saved_expansion(calm, saved));
-  EXPECT_TRUE(with_saved_expansion(calm, calm.tree));
-}
-
 }  // namespace
 }  // namespace ordain

@@ -64,9 +64,6 @@ TEST(Request, KillsAndPowerLossesAreSeparateFaults) {
   EXPECT_EQ(actions(requested("", nemesis({"kill"}))), Names{"crash"});
   EXPECT_EQ(actions(requested("", nemesis({"process-kill", "power-loss"}))),
             (Names{"crash", "kill"}));
-  Value old = *kills.unexpanded;
-  EXPECT_TRUE(restore_old_selection(old, EngineRules::of_engine("0.10")));
-  EXPECT_EQ(actions(read_scenario(old, "", builtin_registry())), Names{"crash"});
 }
 
 TEST(Request, TheFaultTableNamesRealActionsAndSettings) {

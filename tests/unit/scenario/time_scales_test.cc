@@ -131,14 +131,6 @@ TEST(TimeScales, TheScenariosOwnTimesStay) {
   EXPECT_EQ(text_at(own, "/clients/think/1"), "7.5s");
 }
 
-TEST(TimeScales, AnEarlierCampaignKeepsItsTimes) {
-  Value saved = load("raft", slow_raft() + R"(, "fault_semantics": "0.8")").tree;
-  saved.erase("fault_semantics");
-  EXPECT_EQ(saved.find("duration"), nullptr);
-  const Value resumed = with_saved_expansion(load("raft", slow_raft()), saved).value_or(Value{});
-  EXPECT_EQ(write_value(resumed), write_value(saved));
-}
-
 TEST(TimeScales, ATimeoutMayBeCountedInTicks) {
   EXPECT_EQ(load("detector", swarm(), detectors({})).duration, seconds(10));
   EXPECT_EQ(load("detector", swarm(), detectors({.timeout_ticks = 100})).duration, seconds(500));

@@ -33,9 +33,9 @@ std::string single_runs_row(const CampaignOutcome& outcome, const Palette& palet
   if (runs.empty()) return "";
   const auto passed = std::count_if(runs.begin(), runs.end(),
                                     [](const SingleRun& run) { return run.conclusion.passed(); });
-  return labelled(
-      palette, "scenarios",
-      std::to_string(passed) + " of " + std::to_string(runs.size()) + " passed, in one run each");
+  return labelled(palette, "scenarios",
+                  std::to_string(passed) + " of " + std::to_string(runs.size()) +
+                      " passed as written, in one run each");
 }
 
 void write_single_runs(JsonWriter& out, const CampaignOutcome& outcome) {
