@@ -213,6 +213,29 @@ Judgement judge_saved_test(const CheckRequest& request, History history) {
   }
 }
 
+// A completion may add what the invocation left open, such as the results of reads.
+bool completes_part(const Value& invoked, const Value& completed) {
+  const std::vector<Value>&asked = invoked.items(), &done = completed.items();
+  if (asked.size() != 3 || done.size() != 3) return true;  // it is no micro-operation
+  const bool is_read = asked[0].is_text() && asked[0].text() == "r";
+  return asked[0] == done[0] && asked[1] == done[1] &&
+         (is_read || asked[2].is_nil() || asked[2] == done[2]);
+}
+
+// The checkers see only the completion's parts, so they cannot miss those that it has dropped.
+void doubt_changed_parts(Judgement& out) {
+  for (const check::Operation& op : out.history.operations) {
+    if (op.outcome != check::Outcome::Ok || op.f != "txn" || op.argument.items().empty() ||
+        op.result.kind() != Value::Kind::Vector)
+      continue;
+    const std::vector<Value>&asked = op.argument.items(), &done = op.result.items();
+    if (std::equal(asked.begin(), asked.end(), done.begin(), done.end(), completes_part)) continue;
+    return undecided(out, "the history is malformed: a transaction was invoked as " +
+                              op.argument.edn() + ", but completed as " + op.result.edn() +
+                              "; only the results of its reads may differ");
+  }
+}
+
 }  // namespace
 
 Judgement judge_every_reading(const CheckRequest& request, History history) {
@@ -226,6 +249,7 @@ Judgement judge_every_reading(const CheckRequest& request, History history) {
     check_repeated_elements(first);
     if (first.answer == Answer::Violated) return first;
   }
+  if (first.answer == Answer::Holds) doubt_changed_parts(first);
   if (first.answer == Answer::Holds) doubt_responses(request, first);
   if (first.answer == Answer::Holds && first.observed == 0)
     undecided(first, "nothing to check: " + std::to_string(first.completed) + " of " +
