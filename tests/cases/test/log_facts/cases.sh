@@ -29,14 +29,13 @@ case_unfinished_assertion() {
   says 'never finished the assertion'
 }
 
-# The report names restarts, upgrades and invariants that prove nothing.
+# The report names restarts and upgrades that prove nothing.
 case_nothing_tested() {
   echo '[[ -e old ]] || echo ready; : >old; read' >server.sh
   edit 'db["ready"] = {"log": "ready"}; db["versions"] = {"new": "bash"}'
   edit 'c["facts"] = {"up": "ready", "vote": "votes"}; c["invariants"] = {"i": {"fact": "up", "forbids": {"fact": "vote"}}}'
   cluster_test 0 --set '/faults=[{"at": "1s", "terminate": "db1", "for": "1s"}]'
   says 'has not logged "ready"'
-  says 'vote matched no log line; an invariant'
   cluster_test 4 --nemesis upgrade=initial
   says 'changed nothing'
   refused 'c["admin"] = {"x": {"command": ["true"], "target": "leader"}}' \
@@ -101,6 +100,22 @@ case_invariant() {
   says 'no fact elected with these fields'
 }
 
+# An invariant needs a line that matches its pattern, unless it only forbids that line.
+case_invariant_without_input() {
+  logs 'db1 laeds term 4' 'db1 is ready in 4'
+  edit 'c["invariants"] = {"one_leader": {"fact": "elected", "one": "node", "per": "term"}}'
+  cluster_test 4
+  says 'no log line matched the pattern of the fact elected, which one_leader checks'
+  cluster_test 4 --runs 2
+  cluster_test 0 --set '/properties=["-one_leader"]'
+  edit 'facts["up"] = r"ready in (?<term>\d+)"
+c["invariants"] = {"never": {"fact": "elected", "at_most": 0},
+                   "first": {"fact": "up", "forbids": {"fact": "elected", "same": "term"}}}'
+  cluster_test 0
+  edit 'c["invariants"]["first"]["forbids"] = {"fact": "elected", "match": {"term": "> term"}}'
+  cluster_test 4
+}
+
 # A forbidden pattern fails only a line that matches it.
 case_forbidden() {
   edit 'db["forbidden_log"] = [{"pattern": "lost [1-9]"}]'
@@ -114,10 +129,9 @@ case_never_matched() {
   logs 'db1 is the boss'
   edit 'facts["rare"] = "snapshot"'
   cluster_test 0 --nemesis kill
-  says 'elected matched no log line, so no fault was aimed'
   says 'is killed'
-  cluster_test 0 --runs 2 --quiet --set '/reach=["rare"]'
-  says 'rare matched no log line in 2 runs'
+  cluster_test 0 --runs 2 --set '/reach=["rare"]'
+  says 'never reached.*rare'
   edit 'facts.clear()'
   cluster_test 2 --set '/faults=[{"at": "4s", "kill": "leader"}]'
   says 'add a pattern for "elected"'

@@ -16,7 +16,6 @@
 #include "tools/cli/whole/harness/report.h"
 #include "tools/cli/whole/harness/software.h"
 #include "tools/process/run_deadline.h"
-#include "tools/programs/aimed_search.h"
 #include "tools/programs/store_files.h"
 
 namespace ordain::cli {
@@ -171,8 +170,6 @@ Report TestJob::many_runs() {
   set_commands(outcome);
   display_.finish();
   const ScenarioOutcome& tally = outcome.campaign.scenarios.front();
-  if (outcome.failures.empty())
-    warn_of(programs::unmatched_patterns(scenario_, tally.probes, tally.runs));
   warn_of_named_faults(tally.evidence);
   std::optional<SeedReport> shown;
   if (outcome.failures.empty() && outcome.conclusion.passed()) shown = first.report;

@@ -22,7 +22,6 @@
 #include "tools/files/path_claims.h"
 #include "tools/files/read_file.h"
 #include "tools/files/write_repro.h"
-#include "tools/programs/aimed_search.h"
 #include "tools/programs/failure_evidence.h"
 #include "tools/programs/reuse.h"
 #include "tools/programs/store_files.h"
@@ -148,7 +147,6 @@ Report TestJob::one_run() {
   }
   if (is_seed_token(command.seed.text)) shown.seed_token = command.seed.text;
   const bool passed = run.status == api::Status::passed && run.result.verdict == Verdict::pass;
-  if (passed) warn_of(programs::unmatched_patterns(scenario_, run.result.probes, 1));
   warn_of_named_faults(run.conclusion.evidence);
   const report::TestScope scope = scope_of(run.conclusion.evidence);
   const std::string json = report_line([&](JsonWriter& out) {
