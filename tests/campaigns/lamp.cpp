@@ -23,11 +23,15 @@ struct Config {
   uint32_t watts = 40;
 };
 struct Flash {};
-struct Seen {};
+struct Colour {};  // it is never written, but carried
+struct Seen {
+  ordain::Payload colour;
+};
 struct Dimmed {};
 struct Healed {};
 BOOST_DESCRIBE_STRUCT(Flash, (), ())
-BOOST_DESCRIBE_STRUCT(Seen, (), ())
+BOOST_DESCRIBE_STRUCT(Colour, (), ())
+BOOST_DESCRIBE_STRUCT(Seen, (), (colour))
 BOOST_DESCRIBE_STRUCT(Dimmed, (), ())
 BOOST_DESCRIBE_STRUCT(Healed, (), ())
 
@@ -37,7 +41,7 @@ struct Server {
   using Messages = std::variant<Flash, Seen>;
   using Timer = lamp::Timer;
   using Area = lamp::Area;
-  using Records = std::variant<Flash>;
+  using Records = std::variant<Flash, Colour>;
 
   Server(const Config& /*config*/, ordain::NodeId /*self*/) {}
   static Server recover(const Config& config, ordain::NodeId self,
@@ -60,8 +64,8 @@ struct Server {
   void on(const Flash& flash, ordain::NodeId from, Ctx& ctx) {
     finish_waiting(ctx);
     if (ctx.config().watts == 0 && has("crashes")) std::abort();
-    ctx.put(Area::latest, flash);
-    if (!has("mute")) ctx.send(from, Seen{});
+    if (!has("volatile")) ctx.put(Area::latest, flash);
+    if (!has("mute")) ctx.send(from, Seen{ordain::Payload::make(Colour{})});
     if (ctx.config().watts > 100 && !has("bright"))
       ctx.set_timer(Timer::dim, ordain::milliseconds(10));
   }
@@ -70,6 +74,12 @@ struct Server {
 
   bool is_waiting = false;  // for the next flash
   BOOST_DESCRIBE_CLASS(Server, (), (is_waiting), (), ())
+};
+
+struct Dims : ordain::Hears<Dims, Dimmed> {
+  static constexpr ordain::PropertyText kText{"dims", "it hears of each dimming"};
+  static void on(const Dimmed& /*fact*/, const ordain::FactEvent& /*at*/,
+                 ordain::Report& /*report*/) {}
 };
 
 void register_protocol(ordain::Registry& registry) {
@@ -82,9 +92,12 @@ void register_protocol(ordain::Registry& registry) {
   ordain::add_eventual_invariant(protocol, {"shines", "it always holds"},
                                  [](const ordain::NodeStates& /*nodes*/) { return true; });
   protocol.uses_project_scenarios = !has("no_folder");
-  protocol.strict_campaigns = !has("lenient");
-  if (has("excepts"))
-    protocol.coverage_exceptions = {.timers = {"dim"}, .facts = {"dimmed"}, .probes = {"cooled"}};
+  if (has("lenient")) protocol.strict_campaigns = false;
+  if (has("excepts")) {
+    protocol.coverage_exceptions = {
+        .timers = {"dim"}, .facts = {"dimmed"}, .probes = {"cooled"}, .records = {"Colour"}};
+  }
+  if (has("listens")) ordain::add_property<Dims>(protocol);
   if (has("waits")) {
     const auto read = [](ordain::ActionReader& in) {
       in.subject(in.argument());

@@ -102,13 +102,14 @@ class SingleScenarios(Project):
 
 class Coverage(Project):
     def test_one_swarm_suffices_and_so_does_the_liveness_phase(self) -> None:
-        report = self.report(0, "fuzz lamp")
+        report = self.report(0, "fuzz lamp", "listens")
         self.assertEqual(report["scenarios"][0]["never_occurred"]["facts"], ["dimmed"])
         self.assertFalse(any(report["never_occurred"].values()))
 
     def test_a_dead_feature_is_undecided_also_after_merging_or_resuming(self) -> None:
         reasons = [{"rule": "reach", "text": "in swarm, no run of the whole campaign had the "
-                    "message Seen, the timer dim, the fact dimmed or the probe cooled"}]
+                    "message Seen, the timer dim, the fact dimmed, the record Colour or the "
+                    "probe cooled"}]
         for _ in range(2):
             report = self.report(4, "fuzz lamp --resume saved --junit junit.xml", "mute bright")
             self.assertEqual(report["reasons"], reasons)
@@ -116,8 +117,15 @@ class Coverage(Project):
         self.assertEqual(self.merged(4, "fuzz lamp", "mute bright")["reasons"], reasons)
 
     def test_an_exception_excuses_only_itself(self) -> None:
-        self.lamp(0, "fuzz lamp", "bright excepts")
-        self.assertIn("had the message Seen swarms", self.text(4, "fuzz lamp", "mute excepts"))
+        self.lamp(0, "fuzz lamp", "bright excepts listens")
+        self.assertIn("had the message Seen or the record Flash swarms",
+                      self.text(4, "fuzz lamp", "mute volatile excepts"))
+
+    def test_a_property_needs_input_in_a_campaign_of_any_size(self) -> None:
+        command = "fuzz scenarios/swarm.json --runs 4"
+        for report in self.report(4, command, "listens"), self.merged(4, command, "listens"):
+            self.assertEqual([each["rule"] for each in report["reasons"]], ["property_input"])
+        self.lamp(0, f"{command} scenarios/swarm_hot.json", "listens")
 
     def test_any_other_campaign_only_remarks(self) -> None:
         for command, words in [("lamp", "lenient"), ("lamp --seed random --runs 999", ""),

@@ -16,7 +16,7 @@ TEST(GuideDocument, QuotesWorkingFiles) {
   std::string files = test::read_text(root + "tests/guide/invariants_test.cc") +
                       test::read_text(root + "tests/guide/convergence_test.cc") +
                       test::read_text(root + "tests/guide/own_client_test.cc") +
-                      test::read_text(root + "tests/guide/remarks_test.cc") +
+                      test::read_text(root + "tests/guide/empty_pass_test.cc") +
                       test::read_text(root + "tests/guide/script_test.cc");
   for (const char* folder : {"tools/library/new/template/src",
                              "tools/library/new/template/scenarios", "tests/guide/tickets"}) {

@@ -113,7 +113,6 @@ Protocol echo_protocol() {
     config.each = plan.operations / plan.clients;
     return config;
   });
-  add_completion_check(protocol);
   boost::mp11::mp_for_each<boost::describe::describe_enumerators<Mutant>>([&](auto mutant) {
     add_mutant(protocol, mutant.value, {"a mistake", "operations_complete"});
   });
@@ -158,6 +157,27 @@ TEST(OwnClient, ViolatesOperationsCompleteUnlessItIsServedAfterHealing) {
   }
 }
 
+TEST(OwnClient, AScenarioCanLetItWait) {
+  EXPECT_TRUE(
+      run_echo("server_stops", {R"(/properties=["-operations_complete"])"}).violations.empty());
+}
+
+// The check makes the liveness phase longer, and so changes the run.
+TEST(OwnClient, ASavedRunOfAnOlderEngineHasTheCheckOnlyIfItHadIt) {
+  const std::string old = R"(/fault_semantics="0.14")";
+  EXPECT_TRUE(run_echo("server_stops", {old}).violations.empty());
+  EXPECT_EQ(
+      run_echo("server_stops", {old, R"(/expect={"violates": "operations_complete"})"}).verdict,
+      Verdict::violation);
+  Protocol protocol = echo_protocol<Faulty>();
+  add_completion_check(protocol);
+  Registry registry;
+  registry.add(std::move(protocol));
+  const Scenario scenario =
+      api::load_text(registry, kScenario, {{old, R"(/mutants=["echo.server_stops"])"}});
+  EXPECT_EQ(api::run(registry, scenario).result.verdict, Verdict::violation);
+}
+
 TEST(OwnClient, ATimerThatDoesNotFitIsNotTakenForAnother) {
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "a value from 0 to 255",
                       violation_of(run_echo("wide_timer")));
@@ -192,7 +212,9 @@ TEST(OwnClient, ASharedConfigMustBringItsMutants) {
 std::string pending_after(const std::vector<OpEvent>& events) {
   ClusterPlan plan;
   plan.servers = plan.clients = 1;
-  const std::unique_ptr<Property> property = echo_protocol<Client>().properties.at(0).make(plan);
+  Registry registry;
+  registry.add(echo_protocol<Client>());
+  const std::unique_ptr<Property> property = registry.find("echo")->properties.at(0).make(plan);
   property->on_heal({NodeId(0), NodeId(1)});
   Report report;
   for (const OpEvent& op : events) property->on_operation({op, NodeId(1), Time{}}, report);

@@ -189,11 +189,11 @@ def unchecked_liveness(project):
     stuck = f"{RACE} --faults loss --mutant ballots.never_retries {only('one_winner')}"
     assert project.json(f"fuzz {RACE} {FEW_RUNS}")["liveness"]["recovered_runs"] == 40
     assert project.json(f"fuzz {stuck} {FEW_RUNS}")["liveness"]["recovered_runs"] == 0
-    assert "add_completion_check" in project.ordain(f"fuzz {stuck} {FEW_RUNS}")
+    assert "no liveness property" in project.ordain(f"fuzz {stuck} {FEW_RUNS}")
     assert project.json(f"run {stuck}")["liveness"]["outcome"] == "unchecked"
-    without_workload = project.json("run scenarios/story.json --set /liveness=true")
-    assert without_workload["liveness"]["outcome"] == "unchecked"
-    assert not project.json("explore scenarios/short_story.json --faults 1")["checks_liveness"]
+    story = project.json("run scenarios/story.json --set /liveness=true")
+    assert story["liveness"]["outcome"] == "on_time"
+    assert project.json("explore scenarios/short_story.json --faults 1")["checks_liveness"]
 
 
 def endless_recovery(project):

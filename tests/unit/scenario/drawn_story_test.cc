@@ -77,18 +77,16 @@ TEST(DrawnStory, ItsTreeIsAnOrdinaryStoryWithTheSameRun) {
   EXPECT_EQ(stories.size(), 5U);
 }
 
-TEST(DrawnStory, AMissingResponseFailsOnlyAProtocolThatOptsIn) {
+TEST(DrawnStory, AMissingResponseFailsAProtocolUnlessItOptsOut) {
   const Registry strict = with_silent_transfer(true), lenient = with_silent_transfer(false);
-  const Scenario judged = swarm_of("raft", strict), remarked = swarm_of("raft", lenient);
+  const Scenario judged = swarm_of("raft", strict), excused = swarm_of("raft", lenient);
   std::set<uint64_t> fingerprints;
   size_t failures = 0;
   for (uint64_t seed = 1; seed <= 30; ++seed) {
     const RunResult result = prepare_run(judged, strict, seed).run();
-    const PreparedRun other = prepare_run(remarked, lenient, seed);
+    const PreparedRun other = prepare_run(excused, lenient, seed);
     const Conclusion conclusion = conclude(other.scenario, other.run());
     EXPECT_TRUE(conclusion.passed()) << conclusion.summary;
-    EXPECT_EQ(conclusion.remarks().find("transfer got no response") != std::string::npos,
-              !result.violations.empty());
     if (result.violations.empty()) continue;
     ++failures;
     fingerprints.insert(result.violations.front().fingerprint);

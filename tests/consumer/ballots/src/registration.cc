@@ -69,7 +69,6 @@ void register_protocol(ordain::Registry& registry) {
   ordain::add_invariant(protocol, {"wins_are_durable", "a majority remembers a ballot that is won"},
                         wins_are_durable);
   ordain::add_history_check(protocol, "workload", "unique-ids");
-  ordain::add_completion_check(protocol);
   add_mutants(protocol);
 
   const auto read = [](ordain::ActionReader& in) { return Vote{7, in.value(in.argument())}; };

@@ -1,4 +1,4 @@
-// An author's mistakes that no compiler can find: each gets a remark or a message that names it.
+// An author's mistakes that no compiler can find: none of them passes, and each is named.
 #include <gtest/gtest.h>
 #include <ordain/api.h>
 #include <ordain/history.h>
@@ -7,12 +7,12 @@
 
 #include "tests/support/process.h"
 
-namespace ordain::remarks_test {
+namespace ordain::empty_pass_test {
 namespace {
 
 BOOST_DEFINE_ENUM_CLASS(Mutant, hides_win, hides_operations, ends_twice, never_invokes,
                         reuses_number, counts_from_zero, reverses_bounds, sends_past_end,
-                        sends_to_no_node, wins_ballot_zero, wins_other_value)
+                        sends_to_no_node, wins_ballot_zero, wins_other_value, drops_part, stalls)
 BOOST_DEFINE_ENUM_CLASS(Wait, next)
 
 struct Settings : Planted<Mutant> {};
@@ -39,6 +39,7 @@ struct Voter {
   Voter(const Config& /*config*/, NodeId /*self*/) {}
   static void on(const Vote& vote, NodeId from, Ctx& ctx) {
     ctx.fact(Voted{vote});
+    if (ctx.config().broken(Mutant::stalls) && vote.ballot == 2) return;
     ctx.send(from, vote);
   }
   BOOST_DESCRIBE_CLASS(Voter, (), (), (), ())
@@ -75,7 +76,15 @@ struct Candidate {
     if (ctx.config().broken(Mutant::hides_operations)) return;
     uint64_t number = ctx.config().broken(Mutant::reuses_number) ? 1 : ballot;
     if (ctx.config().broken(Mutant::counts_from_zero)) --number;
-    ctx.operation({.phase = phase, .function = Function::write, .number = number, .value = 7});
+    if (!ctx.config().broken(Mutant::drops_part))
+      return ctx.operation(
+          {.phase = phase, .function = Function::write, .number = number, .value = 7});
+    Transaction parts;
+    if (phase == OpPhase::invoke) parts.add({PartKind::read, false, 1});
+    ctx.operation({.phase = phase,
+                   .function = Function::txn,
+                   .number = number,
+                   .body = Payload::make(parts)});
   }
   BOOST_DESCRIBE_CLASS(Candidate, (), (ballot), (), ())
 };
@@ -137,167 +146,190 @@ struct Trial {
                               {settings});
   }
 
-  // Returns the remarks of a pass, or the summary of any other result.
-  static std::string remarks(const Conclusion& conclusion) {
-    if (!conclusion.passed()) return conclusion.summary;
-    for (const VerdictReason& reason : conclusion.reasons) {
-      if (reason.rule == VerdictRule::activity) return reason.text;
-    }
-    return "";
+  static std::string objection(const Conclusion& conclusion) {
+    return conclusion.passed() ? "" : conclusion.summary;
   }
-  std::string run() const { return remarks(api::run(registry, scenario).conclusion); }
-  std::string explore() const { return remarks(api::explore(registry, scenario).conclusion); }
+  std::string run() const { return objection(api::run(registry, scenario).conclusion); }
+  std::string explore() const { return objection(api::explore(registry, scenario).conclusion); }
   std::string fuzz() const {
     const test::TemporaryFolder folder;
     api::FuzzOptions options;
     options.campaign.runs = 3;
     options.repros.folder = folder.path("found");
-    return remarks(api::fuzz(registry, scenario, options).conclusion);
+    return objection(api::fuzz(registry, scenario, options).conclusion);
   }
 
   Registry registry;
   Scenario scenario;
 };
 
-void expect_timed_runs_say(const Trial& trial, const std::string& text) {
-  EXPECT_EQ(trial.run(), text);
-  EXPECT_EQ(trial.fuzz(), text);
+void expect_searches_say(const Trial& trial, const std::string& text) {
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, text, trial.fuzz());
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, text, trial.explore());
 }
 
-void expect_all_say(const Trial& trial, const std::string& text) {
-  expect_timed_runs_say(trial, text);
-  EXPECT_EQ(trial.explore(), text);
+void expect_passes(const Trial& trial) {
+  EXPECT_EQ(trial.run(), "");
+  EXPECT_EQ(trial.fuzz(), "");
+  EXPECT_EQ(trial.explore(), "");
 }
 
-TEST(Remarks, ACorrectProtocolGetsNone) { expect_all_say(Trial(""), ""); }
-
-TEST(Remarks, NameEachPropertyWithoutInput) {
-  expect_all_say(Trial("hides_win"),
-                 "no node reported the fact won, which known_ballot checks; "
-                 "no node reported the fact won, which won_by_quorum checks");
-  EXPECT_EQ(Trial("hides_win", voting(), {R"(/properties=["ballots_grow"])"}).run(), "");
-  EXPECT_EQ(Trial("hides_win", voting(), {"/expect/blocked=true"}).run(), "");
+void expect_violates(const Trial& trial, const std::string& property, const std::string& reason) {
+  const RunResult result = api::run(trial.registry, trial.scenario).result;
+  ASSERT_FALSE(result.violations.empty()) << reason;
+  EXPECT_EQ(result.violations[0].property, property);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, reason, result.violations[0].reason);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "1 distinct failure", trial.fuzz());
+  EXPECT_EQ(api::explore(trial.registry, trial.scenario).status, api::Status::failed) << reason;
 }
 
-TEST(Remarks, NameAHistoryCheckWithoutOperations) {
+// Returns the reasons for which no scenario of the registry's protocol loads.
+std::string refusal(const Registry& registry) {
+  std::string out;
+  try {
+    api::load_text(registry, R"({"name": "v", "protocol": "voting", "nodes": 1})");
+  } catch (const InputError& error) {
+    for (const Problem& problem : error.problems())
+      out += (out.empty() ? "" : "; ") + problem.message;
+  }
+  return out;
+}
+
+TEST(EmptyPass, ACorrectProtocolPasses) { expect_passes(Trial("")); }
+
+TEST(EmptyPass, APropertyWithoutInputLeavesASearchUndecided) {
+  const Trial mute("hides_win");
+  expect_searches_say(mute,
+                      "no node reported the fact won, which known_ballot checks; "
+                      "no node reported the fact won, which won_by_quorum checks");
+  EXPECT_EQ(mute.run(), "");
+  expect_passes(Trial("hides_win", voting(), {R"(/properties=["ballots_grow"])"}));
+  expect_passes(Trial("hides_win", voting(), {"/expect/blocked=true"}));
+}
+
+TEST(EmptyPass, AForbiddenFactIsNoInput) {
+  Protocol protocol = voting();
+  protocol.coverage_exceptions.facts = {"won"};
+  expect_passes(Trial("hides_win", protocol));
+}
+
+TEST(EmptyPass, AHistoryCheckNeedsAnObservedValue) {
   Protocol protocol = voting();
   add_history_check(protocol, "linearizable");
   EXPECT_EQ(Trial("", protocol).run(), "");
-  EXPECT_EQ(Trial("hides_operations", protocol).run(),
-            "no node reported an operation, which linearizable checks");
+  expect_searches_say(Trial("", protocol),
+                      "no operation returned a value that linearizable could check");
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "no node reported an operation, which linearizable",
+                      Trial("hides_operations", protocol).fuzz());
 }
 
-TEST(Remarks, LeaveOutBundledProtocols) {
-  const Registry& registry = builtin_registry();
-  const Scenario scenario = api::load_text(
-      registry, R"({"name": "p", "protocol": "pbft", "nodes": 4, "duration": "1s", "seed": 1,
-                    "clients": {"count": 1, "operations": 1}})");
-  EXPECT_EQ(Trial::remarks(api::run(registry, scenario).conclusion), "");
+TEST(EmptyPass, AClientMayReportOnlyFacts) { expect_passes(Trial("hides_operations")); }
+
+// The client has no on_liveness_phase(), so it owes no new operation.
+TEST(EmptyPass, AClientMustEndItsOperations) {
+  EXPECT_EQ(Trial("stalls").run(), "operations_complete is violated");
 }
 
-TEST(Remarks, NameAMalformedHistory) {
-  expect_timed_runs_say(Trial("ends_twice"), "a client ended an operation twice");
-  expect_timed_runs_say(Trial("never_invokes"),
-                        "a client ended an operation whose number it had not invoked");
-  expect_timed_runs_say(
-      Trial("reuses_number"),
-      "a client invoked two operations with the same number, or one operation twice");
-  expect_timed_runs_say(
-      Trial("counts_from_zero"),
-      "a client invoked an operation with the number 0, but numbers count from 1");
-  const Trial twice("ends_twice");
-  EXPECT_EQ(api::run(twice.registry, twice.scenario).result.operations.indeterminate, 0U);
+TEST(EmptyPass, AMalformedHistoryIsAViolation) {
+  for (const auto& [mutant, reason] :
+       {std::pair("ends_twice", "1 ended twice"),
+        {"never_invokes", "1 ended, but was never invoked"},
+        {"reuses_number", "1 was invoked twice"},
+        {"counts_from_zero", "0 was invoked, but numbers count from 1"},
+        {"drops_part", "1 succeeded with other parts"}}) {
+    expect_violates(Trial(mutant), "well_formed", std::string("c1's operation ") + reason);
+  }
 }
 
-TEST(Remarks, AFailureNamesAMalformedHistoryToo) {
-  Protocol protocol = voting();
-  add_completion_check(protocol);
-  const Trial trial("never_invokes", protocol);
-  const std::string mistake = "; a client ended an operation whose number it had not invoked";
-  EXPECT_EQ(trial.run(), "operations_complete is violated" + mistake);
-  EXPECT_EQ(trial.fuzz(), "1 distinct failure in 3 runs" + mistake);
-}
-
-TEST(Remarks, LetARestartedClientCountFromOneAgain) {
+TEST(EmptyPass, ARestartedClientMayCountFromOneAgain) {
   const Trial trial("", voting(),
                     {R"(/faults=[{"at": "500ms", "crash": "c1", "for": "10ms"}])",
                      R"(/properties=["known_ballot"])"});
   const api::RunOutcome outcome = api::run(trial.registry, trial.scenario);
   EXPECT_EQ(outcome.result.operations.ok, 4U);
-  EXPECT_EQ(Trial::remarks(outcome.conclusion), "");
+  EXPECT_EQ(Trial::objection(outcome.conclusion), "");
 }
 
-TEST(Remarks, NameAMisusedContext) {
-  expect_timed_runs_say(Trial("reverses_bounds"),
-                        "pick(next, low, high) was called with high below low");
-  expect_timed_runs_say(Trial("sends_past_end"),
-                        "a handler sent Vote to an id above those of the nodes");
+TEST(EmptyPass, AMisusedContextIsAViolation) {
+  expect_violates(Trial("reverses_bounds"), "no_exception",
+                  "pick(next, low, high) was called with high below low");
+  expect_violates(Trial("sends_past_end"), "no_exception",
+                  "a handler sent Vote to an id above those of the nodes");
+}
+
+// Such a run may have saved a later violation.
+TEST(EmptyPass, NoMistakeEndsTheRunOfAnOlderEngine) {
+  for (const char* mutant : {"ends_twice", "reverses_bounds", "sends_past_end"})
+    EXPECT_EQ(Trial(mutant, voting(), {R"(/fault_semantics="0.14")"}).run(), "") << mutant;
 }
 
 enum Unscoped { described, undescribed };
 BOOST_DESCRIBE_ENUM(Unscoped, described)
 
-TEST(Remarks, NameAWrongRegistration) {
-  const auto remarks_after = [](const std::function<void(Protocol&)>& mistake) {
+TEST(EmptyPass, AWrongRegistrationIsRefused) {
+  const auto refusal_after = [](const std::function<void(Protocol&)>& mistake) {
     Protocol protocol = voting();
     mistake(protocol);
-    return Trial("", protocol, {R"(/properties=["known_ballot"])"}).run();
+    Registry registry;
+    registry.add(std::move(protocol));
+    return refusal(registry);
   };
-  EXPECT_EQ(remarks_after(add_candidates),
+  EXPECT_EQ(refusal_after(add_candidates),
             "add_clients() was called twice, so both sets of clients run");
-  EXPECT_EQ(remarks_after([](Protocol& to) { add_mutant(to, Mutant::hides_win, {}); }),
+  EXPECT_EQ(refusal_after([](Protocol& to) { add_mutant(to, Mutant::hides_win, {}); }),
             "voting.hides_win is registered twice");
-  EXPECT_EQ(remarks_after([](Protocol& to) {
+  EXPECT_EQ(refusal_after([](Protocol& to) {
               add_mutant(to, undescribed, {"", "no_crash"});
             }),
             "a mutant is missing from the description of its enum");
-  EXPECT_EQ(remarks_after([](Protocol& to) { to.mutants[0].violates = "known_balot"; }),
+  EXPECT_EQ(refusal_after([](Protocol& to) { to.mutants[0].violates = "known_balot"; }),
             "the mutant voting.hides_win violates \"known_balot\", which is no property (did you "
             "mean \"known_ballot\"?)");
-  Protocol protocol = voting();
-  add_property<KnownBallot>(protocol);
-  expect_all_say(Trial("", protocol), "known_ballot is registered twice");
+  EXPECT_EQ(refusal_after(add_property<KnownBallot>), "known_ballot is registered twice");
+  EXPECT_EQ(refusal_after(add_completion_check), "");
 }
 
-TEST(Remarks, NameWhatIsAddedAfterTheRegistration) {
+TEST(EmptyPass, WhatIsAddedAfterTheRegistrationIsRefused) {
   Protocol protocol = voting();
   const Trial trial("", protocol);
   add_property<VotesWin>(protocol);
-  expect_all_say(trial, "votes_win is missing, because it was added after registry.add()");
+  EXPECT_EQ(refusal(trial.registry),
+            "votes_win is missing, because it was added after registry.add()");
 
   Protocol moved = voting();
   const Trial second("", std::move(moved));
   add_mutant(moved, "late", nullptr, {});  // NOLINT(bugprone-use-after-move)
   add_invariant(moved, {"later", ""}, [](const NodeStates& /*nodes*/) { return true; });
-  EXPECT_EQ(second.run(),
+  EXPECT_EQ(refusal(second.registry),
             "late is missing, because it was added after registry.add(); "
             "later is missing, because it was added after registry.add()");
 }
 
-TEST(Remarks, AChangedCopyOfARegisteredProtocolGetsNone) {
+TEST(EmptyPass, AChangedCopyOfARegisteredProtocolIsAccepted) {
   Trial trial("");
   Protocol variant = *trial.registry.find("voting");
   variant.name = "variant";
   add_property<VotesWin>(variant);
   trial.registry.add(variant);
-  EXPECT_EQ(trial.run(), "");
+  EXPECT_EQ(refusal(trial.registry), "");
 
   variant = *trial.registry.find("voting");
   variant.build = make_protocol<Voter>("voting", "").build;
   add_candidates(variant);
   trial.registry.replace(variant);
-  EXPECT_EQ(trial.run(), "");
+  EXPECT_EQ(refusal(trial.registry), "");
 }
 
-TEST(Remarks, AReplacementCanCorrectARegistration) {
+TEST(EmptyPass, AReplacementCanCorrectARegistration) {
   Protocol protocol = voting();
   protocol.mutants[0].violates = "votes_win";
-  Trial trial("", protocol);
-  EXPECT_NE(trial.run(), "");
-  protocol = *trial.registry.find("voting");
+  Registry registry;
+  registry.add(protocol);
+  EXPECT_NE(refusal(registry), "");
+  protocol = *registry.find("voting");
   add_property<VotesWin>(protocol);
-  trial.registry.replace(protocol);
-  EXPECT_EQ(trial.run(), "");
+  registry.replace(protocol);
+  EXPECT_EQ(refusal(registry), "");
 }
 
 TEST(Manual, TheQuorumCheckComparesWholeVotes) {
@@ -311,7 +343,7 @@ TEST(Manual, TheLivenessClassWaitsForEachBallot) {
   EXPECT_EQ(Trial("hides_win", protocol).run(), "votes_win is violated");
 }
 
-TEST(Remarks, AnExceptionNamesItsProperty) {
+TEST(EmptyPass, AnExceptionNamesItsProperty) {
   const Trial trial("wins_ballot_zero");
   for (const auto command : {&Trial::run, &Trial::explore}) {
     try {
@@ -322,7 +354,7 @@ TEST(Remarks, AnExceptionNamesItsProperty) {
   }
 }
 
-TEST(Remarks, AnUnknownReceiverIsNamed) {
+TEST(EmptyPass, AnUnknownReceiverIsNamed) {
   const Trial trial("sends_to_no_node");
   EXPECT_EQ(api::run(trial.registry, trial.scenario).result.violations.at(0).reason,
             "a handler sent Vote to an id that no node has: kNoNode (in Candidate)");
@@ -330,4 +362,4 @@ TEST(Remarks, AnUnknownReceiverIsNamed) {
 }
 
 }  // namespace
-}  // namespace ordain::remarks_test
+}  // namespace ordain::empty_pass_test
