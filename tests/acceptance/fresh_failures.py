@@ -29,10 +29,9 @@ def save_failure(options, mutant):
         for words in attempts(options, mutant, Path(scratch)):
             done = running.ordain(options.ordain, *words)
             for repro in sorted(Path(scratch).glob("*.json")):
-                if not repro.name.endswith(".original.json"):
-                    (options.folder / f"{name}.json").write_text(repro.read_text())
-                    (options.folder / f"{name}.txt").write_text(done.stdout)
-                    return words[0]
+                (options.folder / f"{name}.json").write_text(repro.read_text())
+                (options.folder / f"{name}.txt").write_text(done.stdout)
+                return words[0]
     return None
 
 

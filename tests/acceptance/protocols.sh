@@ -40,8 +40,7 @@ mutant_in_one_group() {
   "$ordain" run groups/planted_in_one --format json | grep -q '"group": *"odd"' || return 1
   "$ordain" fuzz groups/planted_in_one --set '/expect={"verdict":"pass"}' --runs 20 \
     --out "$work/group" --quiet >/dev/null
-  rm -f "$work"/group/*.original.json
-  ls "$work"/group/*.json && ! grep -l '"groups"' "$work"/group/*.json
+  ls "$work"/group/*.json && ! grep -l '^  "groups"' "$work"/group/*.json
 }
 
 # Without synchrony, 3PC's sites disagree in most runs. The campaign finds no other violation.

@@ -98,7 +98,7 @@ TEST(Fuzz, WritesOneJsonObjectWithTheFixedKeysInOrder) {
             (std::vector<std::string>{"property", "fingerprint", "seed", "seed_token", "count",
                                       "runs_to_first", "repro", "original", "shrunk", "scenario",
                                       "reason", "expected", "swarm", "again", "seed_command",
-                                      "strategy_choices", "original_repro", "counterexample"}));
+                                      "strategy_choices", "counterexample"}));
   EXPECT_EQ(keys_of(failure["original"]),
             (std::vector<std::string>{"events", "faults", "operations", "nodes", "steps"}));
   EXPECT_EQ(failure["property"], "answers_are_prompted");
@@ -119,27 +119,26 @@ TEST(Fuzz, SavesEachDistinctFailureAsARunThatReplays) {
   EXPECT_TRUE(has(replay.out, "REPRODUCED: the saved violation")) << replay.out;
 }
 
-TEST(Fuzz, KeepsTheRunThatItFoundBesideTheShrunkOne) {
+TEST(Fuzz, KeepsTheRunThatItFoundInsideTheShrunkOne) {
   TemporaryFolder folder;
   const auto failure = [&](const char* option) {
     return json::parse(ordain({"fuzz", kCorrupted, "--runs", "20", option, "--format", "json",
                                "--out", folder.path("out")})
                            .out)["failures"][0];
   };
-  const auto events = [](const std::string& file) {
-    const Finished replay = ordain({"replay", file, "--format", "json"});
+  const auto events = [](const std::string& file, const char* option = "--strict") {
+    const Finished replay = ordain({"replay", file, option, "--format", "json"});
     EXPECT_EQ(replay.status, 0) << replay.err;
     return json::parse(replay.out)["events"];
   };
   const json shrunk = failure("--shrink-replays=50");
   ASSERT_LT(shrunk["shrunk"]["events"], shrunk["original"]["events"]);
   EXPECT_EQ(events(shrunk["repro"]), shrunk["shrunk"]["events"]);
-  EXPECT_EQ(events(shrunk["original_repro"]), shrunk["original"]["events"]);
+  EXPECT_EQ(events(shrunk["repro"], "--unshrunk"), shrunk["original"]["events"]);
 
   const json plain = failure("--no-shrink");
   EXPECT_EQ(plain["repro"], shrunk["repro"]);
-  EXPECT_EQ(plain["original_repro"], plain["repro"]);
-  EXPECT_FALSE(std::filesystem::exists(shrunk["original_repro"].get<std::string>()));
+  EXPECT_EQ(events(plain["repro"]), shrunk["original"]["events"]);
 }
 
 TEST(Fuzz, GivesEachFailureAFileOfItsOwnWhateverItsScenarioIsCalled) {

@@ -236,11 +236,7 @@ class Verdicts(Project):
         self.write("flaky", FLAKY.replace("exit 3", "true"))
         for flag, status in ("", 1), ("--lenient", 1), ("--expect-pass", 0):
             replay = self.ordain(row(report, "reproduce").replace(" -- ", f" {flag} -- "), status)
-            self.assertIn("schedule may have changed", flat(replay))
-            self.assertNotIn("accepts", replay)
-        self.write("flaky", FLAKY)
-        self.assertIn("--time-limit 9s", row(replay, "search"))
-        self.ordain(row(replay, "search").replace(" -- ", " -j 1 -- "), 1)
+            self.assertIn("whether that is a fix" if status else "a new search", flat(replay))
 
     def test_an_edited_job_with_a_result_gets_a_search_too(self):
         self.write("Procfile", "job: sleep 2; cat out\nw: ./worker\n")
@@ -250,15 +246,8 @@ class Verdicts(Project):
         pause = shlex.quote('/faults=[{"at": "1200ms", "pause": "w", "for": "9s"}]')
         report = self.ordain(f"test --cluster . --no-shrink --set {pause}", 1)
         repro = row(report, "reproduce").split()[-1]
-        shutil.copy(self.folder / repro, self.home / "copy.json")
-        for path in repro, shlex.quote(f"{self.home}/copy.json"):
-            self.write("Procfile", "job: sleep 12; cat out\nw: ./worker\n")
-            replay = self.ordain(f"replay --cluster . {path}", 1)
-            self.assertIn("schedule may have changed", flat(replay))
-            search = row(replay, "search") + " --runs 2 -j 1 --no-shrink --out ../../found"
-            self.ordain(search)
-            self.write("Procfile", "job: sleep 2; cat out\nw: ./worker\n")
-            self.ordain(search, 1)
+        self.write("Procfile", "job: sleep 12; cat out\nw: ./worker\n")
+        self.assertIn("a new search", flat(self.ordain(f"replay --cluster . {repro} --expect-pass")))
 
 
 class Output(Project):

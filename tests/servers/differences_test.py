@@ -250,8 +250,6 @@ class Date(Project):
         self.assertGreater(int(printed[1]), before)
         self.assertIn(f"--date {row(report, 'date')} ", row(report, "next"))
         self.assertIn(printed[0], self.ordain(row(report, "reproduce")))
-        replay = self.ordain("replay store/latest -- true", 1)
-        self.assertIn(f"--date {row(report, 'date')} ", row(replay, "search"))
         result = self.ordain("test --date now --runs 2 -j 1 --format json -- false", 1)
         self.assertRegex(json.loads(result)["failures"][0]["seed_command"], r"--date \d")
 
@@ -314,7 +312,6 @@ class AddedFiles(Project):
         self.ordain("test -- ./fixed", 1)
         self.write("fix", "1\n")
         self.ordain("replay store/latest --expect-pass -- ./fixed")
-        self.assertRegex(flat(self.errors), "not when the run was saved: [^:]*/fix$")
 
     def test_another_failure_is_no_reason_to_hide_a_file(self):
         self.write("fixed", "#!/bin/sh\nexit 1\n")

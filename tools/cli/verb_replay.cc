@@ -339,14 +339,12 @@ Report ReplayJob::replay_recording() const {
                                      "--verbose lists the inputs"});
   }
   refuse_outputs("a recording is replayed one node at a time");
-  Warnings ignored = ignored_options(command,
-                                     "--set --nodes --loss --delay --duration --mutant --unshrunk "
-                                     "--lenient --timeline --why --bin --cluster",
-                                     "for a live recording");
-  if (ignored.empty() && output.json() && command.state.node.empty())
-    ignored = ignored_options(command, "--format", "for a live recording without --state");
-  if (!ignored.empty())
-    throw InputError(command.scenario.path, Problem{"", ignored.front().text, "", "leave it out"});
+  printer.warn(ignored_options(command,
+                               "--set --nodes --loss --delay --duration --mutant --unshrunk "
+                               "--lenient --timeline --why --bin --cluster",
+                               "for a live recording"));
+  if (output.json() && command.state.node.empty())
+    printer.warn(ignored_options(command, "--format", "for a live recording without --state"));
   return whole_program().replay_live(
       *this, command.scenario.path, command.state,
       {command.strict, command.told.verbose, command.scenario.inputs});

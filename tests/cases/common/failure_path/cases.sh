@@ -16,7 +16,8 @@ case_one_run_is_a_campaign() { # slow cpu=30
     exits 1 "${echo_test[@]}" $bug --no-store --out found
     mv found single
     exits 1 "${echo_test[@]}" $bug --no-store --out found --runs 1
-    ls found/*.original.json found/echo-*.html found/*/history.edn
+    grep -q '"unshrunk"' found/echo-*.json
+    ls found/echo-*.html found/*/history.edn
     diff -r -x index.html -x '.*' single found
     rm -r single found
   done
@@ -67,8 +68,11 @@ case_explore_shrinks() { # slow
   sums=$(md5sum r.*)
   exits 1 "$ORDAIN" "${story_bug[@]}" --save-repro r.json; says 'placed .*before shrinking'
   [[ $(md5sum r.*) == "$sums" ]]
-  for file in r.json r.original.json r.story.json; do exits 0 "$ORDAIN" replay --strict $file; done
-  exits 0 "$ORDAIN" shrink r.original.json --jobs 1 --out small.json
+  for file in r.json r.story.json; do
+    exits 0 "$ORDAIN" replay --strict $file
+    exits 0 "$ORDAIN" replay --strict $file --unshrunk
+  done
+  exits 0 "$ORDAIN" shrink r.json --unshrunk --jobs 1 --out small.json
   cp r.json stdout
   holds 'r["repro"]["digest"] == json.load(open("small.json"))["repro"]["digest"]'
   holds 'r["repro"]["shrunk"]["steps"] < r["repro"]["original"]["steps"]'
@@ -78,7 +82,7 @@ case_explore_shrinks() { # slow
 case_named_repro() {
   deep=("$ORDAIN" "${model_bug[@]}" --order depth_first --save-repro)
   exits 1 "$ORDAIN" "${model_bug[@]}" --save-repro r.json
-  test ! -e r.original.json
+  ! grep -q '"unshrunk"' r.json || fail 'a shortest path is shrunk'
   cp r.json first
   exits 1 "${deep[@]}" r.json
   cmp first r.json.~1~

@@ -5,7 +5,7 @@ import os
 import sys
 import zlib
 
-is_mute = bool(glob.glob(sys.argv[1] + "/*.original.json"))
+is_mute = any('"unshrunk"' in open(path).read() for path in glob.glob(sys.argv[1] + "/*.json"))
 for number, line in enumerate(sys.stdin):
     request = json.loads(line)
     body = request["body"]

@@ -177,13 +177,13 @@ case_replay_judges_a_fix() { # slow
   replay() { "$ORDAIN" replay found/*[0-9a-f].json "${node[@]}" "$@"; }
   exits 1 replay --expect-pass; says 'FAILED: echo_matches is still violated'
   cp correct reply.py
-  exits 1 replay; says 'schedule may have changed.* search ordain fuzz'
+  exits 1 replay; says '--expect-pass checks whether that is a fix'
   exits 0 replay --expect-pass --format json
   holds "r['expected'] and not r['recurs']"
   if grep 'changed since' stderr; then fail 'a warning of the fix itself'; fi
-  exits 0 replay --expect-pass --env A=1; says 'was saved: the arguments or --env'
-  ORDAIN_PROGRESS_MS=0 exits 0 replay --expect-pass; says 'saved schedule; trying other'
-  says '10 of 11 similar runs'
+  ORDAIN_PROGRESS_MS=0 exits 0 replay --expect-pass --env A=1
+  says 'was saved: the arguments or --env'; says 'saved schedule; trying other'
+  says '3 of 4 similar runs'
   exits 1 replay --expect-pass garbage; says 'no_crash is violated'
   exits 1,4 replay --expect-pass mute
   exits 4 replay --expect-pass --set /limits/events=3

@@ -71,17 +71,20 @@ case_fuzz_report_is_a_page() {
   exits 2 "$ORDAIN" replay empty --expect-pass
 }
 
-# A folder's replay includes a compressed repro, and names the subfolders whose repros it omits.
+# A folder's replay includes a compressed repro, and those of its subfolders.
 case_replay_whole_folder() {
   mkdir -p saved/more saved/notes
   exits 0 "$ORDAIN" run mutants/raft/no_uptodate --save-repro saved/more/bug.json --quiet
   exits 0 "$ORDAIN" run ping/happy --seed 1 --save-repro saved/fixed.json --quiet
   echo '{' >saved/notes/damaged.json
-  exits 0 "$ORDAIN" replay saved --expect-pass
-  grep -q 'not replayed: saved/more$' stderr
-  gzip <saved/more/bug.json >saved/bug.json.gz
+  ln -s .. saved/notes/loop
   exits 1 "$ORDAIN" replay saved --expect-pass
   grep -q '2 repros: 1 passed, 1 failed' stdout
+  gzip <saved/more/bug.json >saved/bug.json.gz
+  exits 1 "$ORDAIN" replay saved --expect-pass
+  grep -q '3 repros: 1 passed, 2 failed' stdout
+  head -c 900 saved/more/bug.json >saved/notes/cut.json
+  exits 2 "$ORDAIN" replay saved --expect-pass
 }
 
 # The results folder of a failed test replays.

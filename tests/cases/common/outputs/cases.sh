@@ -218,16 +218,14 @@ case_files_with_state() {
   test ! -e d.ndjson
 }
 
-# The replay of a recording warns of each file that it does not write; the help of live says so for
+# The replay of a recording refuses each file that it cannot write; the help of live says so for
 # a repro.
 case_files_that_are_not_written() {
   exits 0 "$ORDAIN" live ping.json --record recorded
-  exits 0 "$ORDAIN" replay recorded --trace t.ndjson --history h.edn --output o --save-repro r.json
-  for option in trace history output save-repro; do
-    grep -q "^warning: --$option: .* not written" stderr
+  for option in trace=t.ndjson history=h.edn output=o save-repro=r.json html=p.html; do
+    exits 2 "$ORDAIN" replay recorded "--$option"
+    grep -q -- "--${option%=*}: .* cannot be written" stderr
   done
-  exits 0 "$ORDAIN" replay recorded --html p.html
-  grep -q '^warning: --html' stderr
   exits 0 "$ORDAIN" live --help
   grep -q -- '--save-repro.*writes nothing' stdout
 }

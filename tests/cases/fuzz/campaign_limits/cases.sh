@@ -55,10 +55,10 @@ case_shared_folder() { # slow
     wait
     for i in 1 2 3 4; do
       cp r$i stdout
-      holds "int(json.load(open(r['failures'][0]['original_repro']))['seed']) == $i % 3"
+      holds "int(json.load(open(r['failures'][0]['repro']))['repro']['unshrunk']['seed']) == $i % 3"
     done
     files=("o$round"/*.json*)
-    ((${#files[@]} == 6)) || fail "${files[*]}"
+    ((${#files[@]} == 3)) || fail "${files[*]}"
     for page in "o$round"/story*.html; do grep -qF "${page#*/}" "o$round"/index.html; done
     test ! -e "o$round"/.ordain-lock
   done

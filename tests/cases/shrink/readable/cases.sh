@@ -8,8 +8,9 @@ case_readable_in_every_system() { # slow cpu=30
     exits 1 "$ORDAIN" fuzz "$1" --mutant "$2" --until-failure --jobs 1 --shrink-replays 30 \
       --out "$2"
     tr -s ' \n' ' ' <stdout >text
-    for found in "$2"/*.original.json; do
-      "$ORDAIN" run "$found" -q | sed 's/; digest.*//' >>text
+    for found in "$2"/*.json; do
+      "$ORDAIN" replay "$found" --unshrunk --save-repro found.json -q >/dev/null 2>&1
+      "$ORDAIN" run found.json -q | sed 's/; digest.*//' >>text
     done
     grep -qE "$3" text || fail "$2 lacks $3"
     if grep -E '\{\.\.\.\}|life=1|id=\{\}|k[0-9]: nil' stdout; then fail "$2 has noise"; fi

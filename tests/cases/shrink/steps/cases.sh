@@ -37,7 +37,7 @@ case_steps_reliable_links() {
 case_long_synchronous_counterexample() { # slow
   exits 1 "$ORDAIN" fuzz long_synchronous_counterexample.json --seed 5550001 --until-failure \
     --jobs 1 --out found
-  mv "$(ls found/*.json | grep -v original)" small.json
+  mv found/*.json small.json
   exits 0 "$ORDAIN" replay small.json --format json
   holds "r['counterexample']['count'] <= 60"
   COLUMNS=200 "$ORDAIN" replay small.json >short.txt
@@ -116,7 +116,8 @@ case_steps_input_file() { # slow
   exits 1 "$ORDAIN" fuzz spark --input text=words.txt --mutant rd.append_shuffle --until-failure \
     --shrink-replays 500 --out out --format json
   holds "__import__('json').load(open(r['failures'][0]['repro']))['inputs']['text'][0]['text'].count('other') <= 10"
-  rm words.txt out/*.original.json
+  rm words.txt
+  exits 0 "$ORDAIN" replay out/*.json --unshrunk
   exits 0 "$ORDAIN" replay out/*.json --format json
 }
 

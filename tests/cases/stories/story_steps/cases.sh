@@ -17,7 +17,7 @@ by_steps() {
 case_story_failure_shrinks_by_steps() { # slow cpu=30
   exits 1 "$ORDAIN" explore raft/short_story --mutant rf.no_uptodate --faults 1 --jobs 1 \
     --save-repro found.json
-  cp found.original.json s.json
+  exits 0 "$ORDAIN" replay found.json --unshrunk --save-repro s.json
   by_steps 15
 }
 

@@ -53,8 +53,8 @@ case_fewer_steps() { # slow
   exits 1 "$ORDAIN" explore s.json --mutant no_uptodate --jobs 1 --save-repro placed.json
   exits 1 "$ORDAIN" fuzz s.json --mutant no_uptodate --jobs 1 --nemesis auto --until-failure \
     --no-shrink --out random
-  for failure in placed.original.json random/*.json; do
-    exits 0 "$ORDAIN" shrink "$failure" --jobs 1 --out shrunk.json
+  for failure in placed.json random/*.json; do
+    exits 0 "$ORDAIN" shrink "$failure" --unshrunk --jobs 1 --out shrunk.json
     exits 0 "$ORDAIN" replay shrunk.json --set '/mutants=[]' --expect-pass
     mv shrunk.json stdout
     holds 'r["repro"]["shrunk"]["steps"] <= min(60, r["repro"]["original"]["steps"])'

@@ -147,7 +147,7 @@ case_other_processor() { # slow
   holds "r['saved_on_processor'] == '$other'"
   bug=()
   replay 1
-  replay 0 --expect-pass; says 'fails here without the fix'
+  replay 0 --expect-pass; says 'a new search of'
 }
 
 # A node that dies of a refusal without a log line is undecided, but one that has survived it fails.

@@ -2,11 +2,11 @@
 . "$CASES/prelude.sh"
 . ./setup.sh
 
-# --expect-pass names a fault that was not injected, and prints the command of a nearby failure.
+# --expect-pass moves a fault that was not injected, and prints the command of a nearby failure.
 case_renamed_file_is_no_fix() {
   sed -i 's/name="wal"/name="log"/' store.py
   exits 1 with rewrite replay repro.json --expect-pass
-  says 'not injected.*truncate'; says 'still violated in a nearby schedule'
+  says 'still violated in a nearby schedule'
   exits 1 bash -c "\"\$ORDAIN\" $(sed -n 's/^reproduce *[^ ]*//p' stdout | uniq) --format json"
   holds "r['verdict'] == 'violation' and not r['also_tried']"
 }
@@ -18,12 +18,12 @@ case_shifted_schedule_is_no_fix() {
   holds "not r['missed_faults'] and r['also_tried'][-1]['property'] == 'set_converges'"
 }
 
-# A fix that removes the call of a crash point passes, after the unshrunk repro and nearby
-# schedules.
+# A fix that removes the call of a crash point passes, but only with the unshrunk run.
 case_removed_call_is_a_fix() { # slow
+  exits 4 with correct replay repro.json --expect-pass; says 'no longer fits'
   add_original
   exits 0 with correct replay repro.json --expect-pass
-  says 'without 1 of its faults.* the unshrunk repro or 11 nearby schedules'
+  says 'without 1 of its faults.* the unshrunk run, or in a new search'
 }
 
 # Runs of programs divide evenly, also beyond the first batch, and merge to the unsharded result.
@@ -60,18 +60,15 @@ case_killed_campaign_keeps_its_failure() { # slow
 }
 
 # --expect-pass is undecided for a node that answers nothing, and fails for one that crashes in the
-# unshrunk repro.
+# unshrunk run.
 case_broken_fix_does_not_pass() { # slow
   node=(--bin /usr/bin/python3 --arg=-S set.py)
   exits 1 "$ORDAIN" test -w g-set --node-count 1 --time-limit 6 --nemesis process-kill --jobs 1 \
     --out found "${node[@]}" forgets
   fix() { exits "$1" "$ORDAIN" replay found --expect-pass "${node[@]}" "$2"; }
   fix 0 correct
-  fix 4 mute; says 'the unshrunk repro is undecided.*original.json --expect-pass'
-  fix 1 crashes; says 'does not recur, but the unshrunk repro violates another property'
-  rm found/*.original.json
-  fix 0 correct
-  fix 4 mute; says 'no operation succeeded in any schedule.*is missing'
+  fix 4 mute; says 'the unshrunk run is undecided.*--expect-pass.*--unshrunk'
+  fix 1 crashes; says 'the unshrunk run violates another property'
 }
 
 # --until-failure goes on after a run in which too little happened, in `test`, `run` and merged

@@ -85,10 +85,9 @@ case_storm_is_shrunk() {
   fuzz --set /limits/events=500
   holds "r['failures'][0]['fingerprint'] != '$other' and r['failures'][0]['shrunk']['faults'] == 0"
   repro=$(value 'r["failures"][0]["repro"]')
-  original=$(value 'r["failures"][0]["original_repro"]')
   grep -q UNDECIDED "${repro%.json}.html"
   exits 0 "$ORDAIN" replay "$repro"
-  exits 0 "$ORDAIN" shrink "$original"
+  exits 0 "$ORDAIN" shrink "$repro" --unshrunk
   grep -q 'the undecided run, shrunk' stdout
   exits 1 "$ORDAIN" shrink s.json --set '/properties=[]'
   grep -q 'run is undecided' stderr
