@@ -1,6 +1,7 @@
 #include "protocols/kv/own_operations_complete.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/base/quirks/protocols.h"
 
@@ -8,36 +9,27 @@ namespace ordain::kv {
 namespace {
 
 // No client is excused because it has issued its share.
-ClientConfig endless_clients(const ClusterPlan& plan, bool must_invoke) {
+ClientConfig endless_clients(const ClusterPlan& plan) {
   ClientConfig config;
   config.servers = plan.servers;
   config.clients = plan.clients;
   config.story_clients = plan.story_clients;
-  config.operations = must_invoke ? UINT64_MAX : 0;
+  config.operations = UINT64_MAX;
   return config;
 }
 
 }  // namespace
 
 OwnOperationsComplete::OwnOperationsComplete(const ClusterPlan& plan, Demand demand)
-    : servers_(plan.servers),
-      inner_(endless_clients(plan, demand != Demand::never)),
-      applies_(demand == Demand::always && plan.clients > plan.story_clients) {
+    : servers_(plan.servers), inner_(endless_clients(plan)) {
+  const bool is_old = plan.rules().has(quirk::checks_on_request);
+  if (is_old) demand = Demand::always;
   for (uint32_t i = 0; i < plan.clients; ++i) {
     const bool is_of_story = i + plan.story_clients >= plan.clients;
-    if (is_of_story && plan.rules().has(quirk::checks_on_request)) break;
-    clients_[NodeId(plan.servers + i)] = {is_of_story, !is_of_story && demand != Demand::never};
+    if (is_of_story && is_old) break;
+    clients_[NodeId(plan.servers + i)] = {is_of_story, is_of_story ? Demand::never : demand};
+    applies_ |= !is_of_story && demand == Demand::always;
   }
-}
-
-void OwnOperationsComplete::follow(const OpEvent& op, Progress& client) {
-  if (op.phase != OpPhase::invoke) {
-    client.open.erase(op.number);
-    client.overdue.erase(op.number);
-    return;
-  }
-  if (client.is_of_story) client.open = client.overdue = {};  // the story has given up on those
-  client.open.insert(op.number);
 }
 
 void OwnOperationsComplete::on_operation(const OpRecord& record, Report& report) {
@@ -45,16 +37,19 @@ void OwnOperationsComplete::on_operation(const OpRecord& record, Report& report)
   if (found == clients_.end()) return;
   Progress& client = found->second;
   applies_ = true;
-  if (!client.must_invoke) return follow(record.op, client);
   OpRecord marked = record;
   OpEvent& op = marked.op;
   if (op.phase == OpPhase::invoke) {
-    client.open.insert(op.number);
+    if (client.is_of_story) client.open = client.overdue = {};  // the story has given up on those
+    if (client.demand != Demand::never && std::exchange(client.may_rest, false))
+      client.owes_response = true;
+    client.open[op.number] = shown_function(op);
     op.fresh = client.owes_response;
     if (op.fresh) client.fresh[op.number] = shown_function(op);
     client.has_invoked |= op.fresh;
   } else {
     client.open.erase(op.number);
+    client.overdue.erase(op.number);
     const bool was_fresh = client.fresh.erase(op.number) > 0;
     // A client may report its own timeout as `failed`, so a refusal counts only if it is marked.
     const bool has_failed = op.phase == OpPhase::failed;
@@ -68,24 +63,26 @@ void OwnOperationsComplete::on_operation(const OpRecord& record, Report& report)
 void OwnOperationsComplete::on_lifecycle(NodeId node, Lifecycle what, const FactEvent& place,
                                          Report& report) {
   const auto found = clients_.find(node);
-  if (what == Lifecycle::restarted && found != clients_.end()) {
-    found->second.open.clear();
-    found->second.fresh.clear();
-  }
-  if (what == Lifecycle::crashed && found != clients_.end() && !found->second.must_invoke)
-    found->second.open = found->second.overdue = {};
-  inner_.on_lifecycle(node, what, place, report);
+  if (found == clients_.end()) return;
+  Progress& client = found->second;
+  if (what == Lifecycle::crashed) client.open = client.overdue = {};
+  if (what == Lifecycle::restarted) client.fresh.clear();
+  if (!client.may_rest) inner_.on_lifecycle(node, what, place, report);
 }
 
 void OwnOperationsComplete::on_heal(const std::vector<NodeId>& core) {
   is_healed_ = true;
+  std::vector<NodeId> owing;
   for (const NodeId node : core) {
     if (!clients_.contains(node)) continue;
     Progress& client = clients_[node];
-    client.owes_response = client.must_invoke;
-    if (!client.must_invoke) client.overdue = client.open;
+    client.owes_response = client.demand == Demand::always ||
+                           (client.demand == Demand::if_idle && client.open.empty());
+    client.may_rest = !client.owes_response;
+    if (client.may_rest) client.overdue = client.open;
+    if (client.owes_response) owing.push_back(node);
   }
-  inner_.on_heal(core);
+  inner_.on_heal(owing);
 }
 
 bool OwnOperationsComplete::reached() const {
@@ -105,8 +102,8 @@ OwnOperationsComplete::Stuck OwnOperationsComplete::stuck_client() const {
   }
   for (const auto& [node, client] : clients_) {
     if (!client.overdue.empty()) {
-      return {node, name(node) + "'s operation " + std::to_string(*client.overdue.begin()) +
-                        " was in flight at healing, and has not ended"};
+      return {node, "no response since healing for " + name(node) + "'s " +
+                        std::string(client.overdue.begin()->second)};
     }
     if (client.owes_response && client.has_failed) {
       return {node, name(node) +

@@ -14,8 +14,9 @@ namespace ordain::kv {
 class OwnOperationsComplete : public Hears<OwnOperationsComplete> {
  public:
   static constexpr PropertyText kText = OperationsComplete::kText;
-  // When a client owes a new operation after healing. Otherwise it only ends those in flight.
-  enum class Demand : uint8_t { never, with_history, always };
+  // When a client owes a new operation after healing. It must always end those in flight, and
+  // unless the demand is `never`, it must also get a response to any new one.
+  enum class Demand : uint8_t { never, if_idle, always };
   OwnOperationsComplete(const ClusterPlan& plan, Demand demand);
   // Without a client it is no liveness property, so that no run counts as recovered. Only then does
   // the model checker see it, and it has no state. Clients that report only facts count as none.
@@ -35,13 +36,16 @@ class OwnOperationsComplete : public Hears<OwnOperationsComplete> {
 
  private:
   struct Progress {
-    bool is_of_story = false, must_invoke = false;
-    std::set<uint64_t> open{};                     // the numbers of its operations in flight
-    std::map<uint64_t, std::string_view> fresh{};  // the functions of the fresh ones among them
-    std::set<uint64_t> overdue{};  // those of them since before healing, unless it `must_invoke`
-    bool owes_response = false;    // it is healthy, and no fresh operation has had a response
-    bool has_invoked = false;      // since healing
-    bool has_failed = false;       // a fresh operation has failed without a response
+    bool is_of_story = false;
+    Demand demand = Demand::never;
+    // These three map the numbers of operations to their functions.
+    std::map<uint64_t, std::string_view> open{};     // in flight
+    std::map<uint64_t, std::string_view> fresh{};    // those of them that are fresh
+    std::map<uint64_t, std::string_view> overdue{};  // those from before healing, if it `may_rest`
+    bool may_rest = false;       // it is healthy, and need not invoke another operation
+    bool owes_response = false;  // it is healthy, and no fresh operation has had a response
+    bool has_invoked = false;    // since healing
+    bool has_failed = false;     // a fresh operation has failed without a response
     bool is_pending() const { return owes_response || !fresh.empty() || !overdue.empty(); }
   };
   struct Stuck {
@@ -49,13 +53,12 @@ class OwnOperationsComplete : public Hears<OwnOperationsComplete> {
     std::string reason{};
     bool is_idle = false;
   };
-  static void follow(const OpEvent& op, Progress& client);
   Stuck stuck_client() const;
 
   uint32_t servers_;
   OperationsComplete inner_;
   std::map<NodeId, Progress> clients_;
-  bool applies_;  // it is demanded in any case, or a client has reported an operation
+  bool applies_ = false;  // it is demanded in any case, or a client has reported an operation
   bool is_healed_ = false;
 };
 

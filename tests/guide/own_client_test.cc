@@ -157,6 +157,12 @@ TEST(OwnClient, ViolatesOperationsCompleteUnlessItIsServedAfterHealing) {
   }
 }
 
+TEST(OwnClient, NeedsNoNewOperationIfItWasBusyAtHealing) {
+  const RunResult result = run_echo("never_resumes", {kOutage, "/clients/operations=1"});
+  EXPECT_EQ(violation_of(result), "none");
+  EXPECT_EQ(result.liveness.ok_operations, 1U);
+}
+
 TEST(OwnClient, AScenarioCanLetItWait) {
   EXPECT_TRUE(
       run_echo("server_stops", {R"(/properties=["-operations_complete"])"}).violations.empty());

@@ -51,7 +51,7 @@ void add_completion_check(Protocol& protocol) {
 
 void detail::imply_completion_check(Protocol& protocol, bool has_liveness_hook) {
   using enum Completion::Demand;
-  add_completion_entry(protocol, has_liveness_hook ? with_history : never);
+  add_completion_entry(protocol, has_liveness_hook ? if_idle : never);
 }
 
 void detail::reject_shared_config(const std::string& mutant) {

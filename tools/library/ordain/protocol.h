@@ -238,8 +238,8 @@ void imply_completion_check(Protocol& protocol, bool has_liveness_hook);
 //
 // The protocol gets the liveness property `operations_complete`. After healing, each healthy client
 // must end the operations that are in flight, so it retries them. A client with on_liveness_phase()
-// must also invoke one more, unless it belongs to a story, and get a response to it: `ok`, or
-// `failed` with `.fresh = true` for a refusal that is a real answer.
+// must also invoke one more if it is idle, and get a response to it: `ok`, or `failed` with
+// `.fresh = true` for a refusal that is a real answer. A story's clients need not invoke any.
 template <class Client, class ConfigOf>
 void add_clients(Protocol& protocol, WorkloadEntry workload, ConfigOf config_of) {
   const std::type_info*& with_clients = protocol.detail.build_with_clients;
