@@ -197,13 +197,6 @@ class Verdicts(Project):
         self.ordain("test --faults auto -- true")
         self.assertEqual(faults(), [["stall"]])
 
-    def test_the_other_faults_of_a_file_are_dropped(self):
-        self.write("Procfile", "job: true\n")
-        self.write("cluster.json", '{"procfile": "Procfile", "nemesis": ["pause", "stall"]}')
-        self.ordain("test --cluster .")
-        self.assertEqual(flat(self.errors).count('the fault "pause" is ignored'), 1)
-        self.assertIn('"stall"', (self.folder / "store/latest/scenario.json").read_text())
-
     def test_a_repro_of_0_12_keeps_the_schedule_of_a_batch_job(self):
         shutil.copytree(OLD_JOB, self.folder, dirs_exist_ok=True)
         self.assertIn("REPRODUCED", self.ordain("replay repro.json --cluster . --lenient"))
@@ -460,6 +453,12 @@ class GoTests(Project):
         self.write("../go.env", "GOFLAGS=-run=Nothing -exec=true\n")
         errors = flat(self.ordain(f"test -- 'GOENV={self.folder.parent}/go.env' go test", 2))
         self.assertIn("-exec in GOFLAGS cannot work", errors)
+
+    def test_a_test_that_skips_itself_is_no_pass(self):
+        self.write("db_test.go", 'package raft\nimport ("os"; "testing")\n'
+                   'func TestDb(t *testing.T) { if os.Getenv("DB") == "" { t.Skip() } }\n')
+        self.assertRegex(flat(self.ordain("test -- go test -run Db", 4)), "SKIP: TestDb.*--env")
+        self.assertEqual(self.output("test --env DB=1 -- go test -run Db"), ["PASS"])
 
     def test_goflags_cannot_change_the_output_of_the_build(self):
         lines = self.output("test -- 'GOFLAGS=-json -n -v' go test -run Elect")

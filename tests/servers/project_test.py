@@ -324,13 +324,15 @@ class Building(Project):
             self.assertEqual(self.log("a"), [word, "5000"])
 
     @unittest.skipUnless(shutil.which("make"), "no make")
-    def test_a_native_binary_is_remade_if_possible(self):
-        for recipe, log in ("cp /bin/echo tool", "a/b"), ("no-compiler", "b"):
-            self.write("Makefile", f"tool: Makefile\n\t{recipe}\n")
-            shutil.copy("/usr/bin/basename", self.project / "tool")
-            output = self.run_lines(f"build: make # {log}\na: ./tool a/b; sleep 99")
-            self.assertEqual(self.log("a"), [log])
-            self.assertEqual("tested as they are" in output, log == "b")
+    def test_a_native_binary_is_remade_or_refused(self):
+        shutil.copy("/usr/bin/basename", self.project / "tool")
+        self.write("Makefile", "tool: Makefile\n\tcp /bin/echo tool\n")
+        os.utime(self.project / "Makefile", (1, 1))
+        self.run_lines("build: make\na: ./tool a/b; sleep 99")
+        self.assertEqual(self.log("a"), ["a/b"])
+        self.write("Makefile", "tool: Makefile\n\tno-compiler\n")
+        output = self.run_lines("build: make # anew\na: ./tool a/b; sleep 99", status=2)
+        self.assertIn("remove the line `build:`", " ".join(output.split()))
 
     def test_go_run_is_built_once(self):
         self.write("../bin/go", '#!/bin/sh\necho "$*" >>"$HOME/calls"; cp show "$3"\n')

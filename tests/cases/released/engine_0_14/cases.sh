@@ -97,3 +97,21 @@ case_lab() {
   replays feedback/1-progress.json "${python[@]}" at-most-once/node.py
   solves at-most-once python
 }
+
+# A workload's repro keeps its operations after healing, and the servers that it reads.
+case_workloads() {
+  for saved in first_workloads:110 clients_read_one_server:196; do
+    exits 0 "$ORDAIN" replay "quirks/${saved%:*}/repro.json" --lenient --format json \
+      "${python[@]}" programs/node.py
+    holds "r['events'] == ${saved#*:}"
+  done
+}
+
+# A token of `--faults auto` keeps its run, although the node stores its state.
+case_auto_without_kills() {
+  cd quirks/auto_ignores_files || exit
+  read -r token events <token.txt
+  exits 1 "$ORDAIN" test -w lin-kv --node-count 2 --time-limit 2 --rate 1.5 --faults auto \
+    --seed "$token" --no-shrink --format json "${python[@]}" node.py --arg syncs
+  holds "r['events'] == $events"
+}

@@ -1,0 +1,60 @@
+"""A Maelstrom node that tells its peers nothing. Its argument says what it does with files."""
+import json
+import os
+import sys
+
+MODE = sys.argv[1]
+data, elements = {}, []
+file = None
+if MODE == "log":  # like a rotating log
+    os.path.exists("log")
+    file = open("log", "a+")
+    with open("pid", "a+") as pid:
+        pid.seek(0)
+        pid.read()
+        pid.write(f"{os.getpid()}\n")
+elif MODE in ("buffers", "flushes", "syncs_once", "syncs"):
+    file = open("wal", "a+")
+    file.seek(0)
+    data = dict(json.loads(line) for line in file if line.endswith("]\n") and "\0" not in line)
+    if MODE.startswith("syncs"):
+        file.write("\n")
+        file.flush()
+        os.fsync(file.fileno())
+        os.fsync(os.open(".", os.O_RDONLY))
+
+
+def store(key, value):
+    data[key] = value
+    if file:
+        file.write(json.dumps([key, value]) + "\n")
+    if file and MODE != "buffers":
+        file.flush()
+    if MODE in ("log", "syncs"):
+        os.fsync(file.fileno())
+
+
+def answer(body):
+    kind, key = body["type"], body.get("key")
+    if kind == "add":
+        elements.append(body["element"])
+    elif kind == "read" and key is None:
+        return {"value": elements}
+    elif kind in ("read", "cas") and key not in data:
+        return {"type": "error", "code": 20}
+    elif kind == "read":
+        return {"value": data[key]}
+    elif kind == "cas" and data[key] != body["from"]:
+        return {"type": "error", "code": 22}
+    elif kind in ("write", "cas"):
+        store(key, body.get("value", body.get("to")))
+    return {}
+
+
+for count, line in enumerate(sys.stdin):
+    request = json.loads(line)
+    body = request["body"]
+    if MODE == "stuck" and count >= 12:
+        continue
+    reply = {"type": body["type"] + "_ok", "in_reply_to": body["msg_id"], **answer(body)}
+    print(json.dumps({"src": request["dest"], "dest": request["src"], "body": reply}), flush=True)
