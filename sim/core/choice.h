@@ -85,6 +85,7 @@ class Choices {
   void reseed(uint64_t seed);
   void reseed_stream(Stream stream, uint64_t seed);
   void set_overrides(std::shared_ptr<const Overrides> overrides);
+  const Overrides* overrides() const { return overrides_.get(); }
   void set_strategy(Strategy* strategy) {
     strategy_ = strategy;
     update();

@@ -33,10 +33,8 @@ class LinkTable {
   }
 
   // The number of the next message on the link, from 1.
-  uint32_t next(NodeId from, NodeId to) {
-    const uint32_t column = columns_ == nodes_ ? to.value : to.value % kClasses;
-    return ++counts_[static_cast<size_t>(from.value) * columns_ + column];
-  }
+  uint32_t next(NodeId from, NodeId to) { return ++counts_[index_of(from, to)]; }
+  uint32_t last(NodeId from, NodeId to) const { return counts_[index_of(from, to)]; }
 
   void prefetch(NodeId from) const {
     prefetch_line(counts_.data() + static_cast<size_t>(from.value) * columns_);
@@ -56,6 +54,11 @@ class LinkTable {
  private:
   static constexpr uint32_t kDense = 64;
   static constexpr uint32_t kClasses = 4;
+
+  size_t index_of(NodeId from, NodeId to) const {
+    const uint32_t column = columns_ == nodes_ ? to.value : to.value % kClasses;
+    return static_cast<size_t>(from.value) * columns_ + column;
+  }
 
   uint32_t nodes_ = 0;
   uint32_t columns_ = 0;

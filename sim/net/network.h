@@ -68,6 +68,7 @@ class Network {
   bool cut_at_arrival(NodeId from, NodeId to) const { return cuts_.dropped(from, to); }
 
   void prefetch(NodeId from) const { table_.prefetch(from); }
+  uint32_t last_number(NodeId from, NodeId to) const { return table_.last(from, to); }
 
   Cuts& cuts() { return cuts_; }
   const Cuts& cuts() const { return cuts_; }

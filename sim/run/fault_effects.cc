@@ -20,6 +20,18 @@ void mark_unused_cuts(const Cuts& cuts, std::vector<StruckFault>& struck) {
   }
 }
 
+std::vector<Site> unsent_overrides(World& world) {
+  std::vector<Site> out;
+  const Overrides* overrides = world.choices().overrides();
+  if (overrides == nullptr) return out;
+  for (const auto& [site, value] : *overrides) {
+    if (site.stream != Stream::link || site.a >= world.size() || site.b >= world.size()) continue;
+    if (site.ordinal > std::as_const(world).network().last_number(NodeId(site.a), NodeId(site.b)))
+      out.push_back(site);
+  }
+  return out;
+}
+
 std::map<std::string, uint64_t> fault_effects(const RunResult& result) {
   std::map<std::string, uint64_t> out = result.faults;
   std::set<NodeId> byzantine;

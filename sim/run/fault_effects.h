@@ -18,4 +18,7 @@ std::map<std::string, uint64_t> fault_effects(const RunResult& result);
 // Sets StruckFault::met_no_message.
 void mark_unused_cuts(const Cuts& cuts, std::vector<StruckFault>& struck);
 
+// Returns the sites of the overrides whose messages the world has not sent.
+std::vector<Site> unsent_overrides(World& world);
+
 }  // namespace ordain

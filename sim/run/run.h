@@ -56,6 +56,7 @@ struct RunNotes {
   bool lacks_liveness_property = false;      // although its liveness phase is on
   bool ends_in_recovery = false;             // a running server has not reported its recovery fact
   std::map<std::string, uint64_t> inputs{};  // see Report::note_input
+  std::vector<Site> unsent_overrides{};      // those of messages that were never sent
 };
 }  // namespace detail
 

@@ -120,6 +120,7 @@ RunResult Run::finish() {
   out.swarm = swarm_;
   out.struck = world_.struck();
   mark_unused_cuts(world_.network().cuts(), out.struck);
+  out.detail.unsent_overrides = unsent_overrides(world_);
   if (world_.story() != nullptr) {
     out.story_notes = world_.story()->notes;
     const AccountedRun run{out.seed, !swarm_.on.empty(), !out.violations.empty(),

@@ -1,7 +1,9 @@
 #include "sim/scenario/in_vain.h"
 
 #include <algorithm>
+#include <set>
 
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/fault/message_fault.h"
 #include "sim/fault/sampled_rules.h"
@@ -9,6 +11,8 @@
 #include "sim/scenario/independent_groups.h"
 #include "sim/scenario/reading.h"
 #include "sim/scenario/site_name.h"
+#include "sim/scenario/story/continuation.h"
+#include "sim/scenario/swarm/pinned_settings.h"
 #include "sim/story/story.h"
 #include "sim/world/byzantine_faults.h"
 
@@ -46,14 +50,20 @@ std::string unreached_stall_text(const StallSite& site) {
          ". A rebuilt program may lack that site; search again with --faults stall";
 }
 
+// Programs may need no message to serve their clients, and a partition tests just that.
+bool has_effect(const StruckFault& fault, const Scenario& scenario) {
+  const bool has_programs = scenario.nodes.subject() != TestSubject::protocol;
+  return fault.changed && (!fault.met_no_message || has_programs);
+}
+
 // Why the rule changed nothing in this run, or "".
-std::string idle_reason(const FaultRule& rule, uint32_t id, const RunResult& result,
-                        const Heeded& heeded, bool ended) {
+std::string idle_reason(const FaultRule& rule, uint32_t id, const Scenario& scenario,
+                        const RunResult& result, bool ended) {
   bool struck = false;
   std::string obstacle;
   for (const StruckFault& fault : result.struck) {
     if (fault.id.rule != id) continue;
-    if (heeded.changed(fault)) return "";
+    if (has_effect(fault, scenario)) return "";
     struck = true;
     if (obstacle.empty()) obstacle = fault.obstacle;
   }
@@ -102,74 +112,50 @@ bool has_idle_unsent(const FaultRule& rule, uint32_t id, const RunResult& result
   });
 }
 
-void check_fault(const At& at, const FaultRule& rule, uint32_t id, const RunResult& result,
-                 const Heeded& heeded, bool ended, Reading& reading) {
-  const std::string reason = idle_reason(rule, id, result, heeded, ended);
-  const bool once = rule.trigger.times == 1;
-  if (reason.empty() && once && result.limited_rules.count(id) > 0) {
-    reading.problem(
-        at, "this crash spared some of its targets: \"max_down\" allows no further server to stop");
+FaultEffect outcome_of(const FaultRule& rule, uint32_t id, const Scenario& scenario,
+                       const RunResult& result, bool ended) {
+  FaultEffect out{{}, "", std::string(rule.action.text().name)};
+  bool is_struck = false, is_at_call = false;
+  for (const StruckFault& fault : result.struck) {
+    if (fault.id.rule != id) continue;
+    is_struck = true;
+    is_at_call |= fault.call != nullptr;
+    out.has_acted |= has_effect(fault, scenario);
   }
-  if (reason.empty() && once && has_idle_unsent(rule, id, result)) {
-    reading.problem(at, "\"unsent_to\" changed nothing in this run: no such message was in flight",
-                    "", R"(trigger the crash with "when": {"sent": TYPE})");
+  out.may_be_idle = may_find_nothing(rule.action);
+  if (!is_struck && ended && (too_late(rule, scenario) || earliest(rule) > result.virtual_time)) {
+    out.why_idle = "the faults ended before its time";
+  } else if (!out.has_acted) {
+    out.why_idle = idle_reason(rule, id, scenario, result, ended);
+  } else if (rule.trigger.times == 1 && has_idle_unsent(rule, id, result)) {
+    out.why_idle = R"(no message of its "unsent_to" was in flight; trigger the crash with )"
+                   R"("when": {"sent": TYPE})";
+  } else if (ended && names_a_call(rule) && !is_at_call) {
+    out.why_idle = R"(no target made the call of its "crash_point" in time)";
   }
-  const auto at_call = [&](const StruckFault& fault) { return fault.id.rule == id && fault.call; };
-  if (reason.empty() && ended && names_a_call(rule) &&
-      std::none_of(result.struck.begin(), result.struck.end(), at_call)) {
-    reading.problem(at,
-                    "no target made the call of this \"crash_point\" in time, so the fault was "
-                    "injected without it");
-  }
-  if (reason.empty()) return;
-  reading.problem(at, "this " + std::string(rule.action.text().name) +
-                          " changed nothing in this run: " + reason);
+  out.has_acted &= out.why_idle.empty();
+  return out;
 }
 
-void check_faults(const Scenario& scenario, const RunResult& result, const Heeded& heeded,
-                  bool ended, Reading& reading) {
+bool has_ended(const Scenario& scenario, const RunResult& result) {
+  return result.verdict == Verdict::pass || result.virtual_time >= Time{} + scenario.duration;
+}
+
+// Returns the positions in "faults" of the rules that the user has written.
+std::vector<uint32_t> written_rules(const Scenario& scenario) {
   const Value* faults = scenario.tree.find("faults");
-  if (faults == nullptr) return;
-  const At list{*faults, nullptr, "/faults"};
-  for (size_t i = 0; i < scenario.faults.size() && i < faults->items.size(); ++i) {
-    const FaultRule& rule = scenario.faults[i];
-    if (too_late(rule, scenario)) continue;  // told before
-    const uint32_t id = rule.id == kByPlace ? static_cast<uint32_t>(i) : rule.id;
-    check_fault(list.element(i), rule, id, result, heeded, ended, reading);
+  std::vector<uint32_t> out;
+  if (faults == nullptr || is_sampled_setting(scenario, "/faults")) return out;
+  for (uint32_t i = 0; i < scenario.faults.size() && i < faults->items.size(); ++i) {
+    if (!scenario.requested.has_generated_rules || faults->items[i].place.line == 0)
+      out.push_back(i);
   }
-}
-
-// An entry that never fired makes the run undecided, unless an expected violation came first.
-void check_story(const Scenario& scenario, const RunResult& result, const Heeded& heeded,
-                 Reading& reading) {
-  const Value* events = scenario.tree.find("events");
-  if (!scenario.story || events == nullptr) return;
-  if (!result.violations.empty() && scenario.expect.verdict == Verdict::violation) {
-    for (uint32_t i = 0; i < scenario.story->written(); ++i) {
-      if (!scenario.story->entries[i].is_check() || heeded.has_result(*scenario.story, i)) continue;
-      reading.problem(At{*events, nullptr, "/events"}.element(i),
-                      "this expectation was not checked, because a violation ended the run");
-    }
-  }
-  const At list{*events, nullptr, "/events"};
-  std::set<uint32_t> injected;
-  for (const StruckFault& fault : result.struck) injected.insert(fault.id.rule);
-  for (const StoryNote& note : result.story_notes) {
-    if (note.kind == StoryNote::Kind::missed) injected.erase(story_rule(note.entry));
-    if (note.kind == StoryNote::Kind::ignored_event)
-      reading.problem(list.element(note.entry), note.text);
-  }
-  for (const FaultRule& rule : scenario.story->rules) {
-    if (!injected.contains(rule.id) || entry_of_rule(rule.id) >= events->items.size()) continue;
-    check_fault(list.element(entry_of_rule(rule.id)), rule, rule.id, result, heeded, true, reading);
-  }
+  return out;
 }
 
 // Those of messages and of faults can be told; how often a node or a disk has chosen is not known.
-bool was_made(const Site& site, const Scenario& scenario, const Heeded& heeded) {
-  if (site.stream == Stream::link) {
-    return site.ordinal < heeded.sent(NodeId(site.a), NodeId(site.b));
-  }
+bool was_made(const Site& site, const Scenario& scenario, const RunResult& result) {
+  if (site.stream == Stream::link) return !is_listed(site, result.detail.unsent_overrides);
   if (site.stream != Stream::fault || !scenario.swarm.empty()) return true;
   for (uint32_t i = 0; i < scenario.faults.size(); ++i) {
     const uint32_t id = scenario.faults[i].id;
@@ -178,21 +164,39 @@ bool was_made(const Site& site, const Scenario& scenario, const Heeded& heeded) 
   return site.a >= kFirstSwarmRule;  // the run's own
 }
 
-void check_overrides(const Scenario& scenario, const Heeded& heeded, Reading& reading) {
+void add_overrides(const Scenario& scenario, const RunResult& result,
+                   std::vector<FaultEffect>& out) {
   const Value* overrides = scenario.tree.find("overrides");
-  if (overrides == nullptr) return;
-  for (const Key& key : scenario.absent_overrides) {
-    reading.problem(key.place, "/overrides" + pointer_step(key.name),
-                    "this run made no choice of that name",
-                    "its nodes are " + allowed_nodes(scenario.nodes));
-  }
+  if (overrides == nullptr || !has_ended(scenario, result)) return;
+  const auto add = [&](const Key& key, bool is_made) {
+    out.push_back({key.place, "/overrides" + pointer_step(key.name), "override", is_made,
+                   is_made ? "" : "the run made no choice of that name"});
+  };
+  for (const Key& key : scenario.absent_overrides) add(key, false);
   const SiteNames names(scenario.nodes);
   for (const Key& key : overrides->keys) {
     Problem unused;
-    const std::optional<Site> site = names.parse(key.name, unused);
-    if (!site || was_made(*site, scenario, heeded)) continue;
-    reading.problem(key.place, "/overrides" + pointer_step(key.name),
-                    "this run made no choice of that name");
+    if (const std::optional<Site> site = names.parse(key.name, unused))
+      add(key, was_made(*site, scenario, result));
+  }
+}
+
+// An entry that never fired has its reason in the story's account.
+void add_story_faults(const Scenario& scenario, const RunResult& result,
+                      std::vector<FaultEffect>& out) {
+  const Value* events = scenario.tree.find("events");
+  if (!scenario.story || events == nullptr) return;
+  std::set<uint32_t> injected;
+  for (const StruckFault& fault : result.struck) injected.insert(fault.id.rule);
+  for (const StoryNote& note : result.story_notes) {
+    if (note.kind == StoryNote::Kind::missed) injected.erase(story_rule(note.entry));
+  }
+  for (const FaultRule& rule : scenario.story->rules) {
+    const uint32_t index = entry_of_rule(rule.id);
+    if (!injected.contains(rule.id) || index >= events->items.size()) continue;
+    out.push_back(outcome_of(rule, rule.id, scenario, result, true));
+    out.back().place = events->items[index].place;
+    out.back().pointer = "/events/" + std::to_string(index);
   }
 }
 
@@ -221,100 +225,52 @@ void check_steps(const Scenario& scenario, const Heeded& heeded, Reading& readin
   }
 }
 
-bool lists(const std::vector<NodeId>& nodes, NodeId node) {
-  return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
+bool may_vary(const Scenario& scenario, const std::string& pointer) {
+  const Value* swarm = scenario.tree.find("swarm");
+  Value ranges = swarm != nullptr ? *swarm : Value::object();
+  return !scenario.drawn.empty() || pin_setting(ranges, pointer);
 }
 
-// Whether the fault applies to the link. A ring has no sides, and may apply to any link.
-bool applies_to(const FaultNote& note, NodeId from, NodeId to) {
-  if (!note.from.empty()) return from != to && lists(note.from, from) && lists(note.to, to);
-  const auto one_end = [&](const auto& side) { return lists(side, from) != lists(side, to); };
-  return note.sides.empty() || std::count_if(note.sides.begin(), note.sides.end(), one_end) == 2;
-}
-
-// Whether the event is one that the fault, which began with `fault`, has an effect on.
-bool is_affected(const TraceEvent& event, const TraceEvent& fault) {
-  const EventKind kind = event.kind;
-  switch (fault.kind) {
-    case EventKind::partition:
-      return kind == EventKind::drop &&
-             static_cast<DropCause>(event.detail) == DropCause::partition &&
-             applies_to(*fault.note, event.peer, event.node);
-    case EventKind::hold:
-      return kind == EventKind::hold && event.payload &&
-             applies_to(*fault.note, event.node, event.peer);
-    case EventKind::link:
-      return kind == EventKind::send && applies_to(*fault.note, event.node, event.peer);
-    case EventKind::slow:
-      return event.node == fault.node && (kind == EventKind::deliver || kind == EventKind::timer);
-    default:
-      return event.node == fault.node &&
-             (kind == EventKind::write || kind == EventKind::crash || kind == EventKind::start ||
-              (kind == EventKind::log && event.payload.as<LogLine>().remark == Remark::data_loss) ||
-              (kind == EventKind::disk_fault &&
-               static_cast<DiskFault>(event.detail) < DiskFault::changed));
+// Clients reach both sides of a partition that does not name them.
+bool parts_a_single_server(const FaultRule& rule, const Groups& nodes) {
+  const auto* partition = rule.action.as<faults::Partition>();
+  if (partition == nullptr || nodes.servers().size() > 1) return false;
+  std::vector<std::vector<NodeId>> sides = partition->groups;
+  for (const Target* target : {&partition->target, &partition->other}) {
+    if (target->kind == TargetKind::any_client || target->kind == TargetKind::reporter)
+      return false;
+    sides.push_back(target->nodes);
   }
+  const auto is_server = [&](NodeId node) { return nodes.is_server(node); };
+  return std::all_of(sides.begin(), sides.end(), [&](const std::vector<NodeId>& side) {
+    return std::all_of(side.begin(), side.end(), is_server);
+  });
 }
 
-// Whether the event begins a fault that has an effect only if the nodes give it the occasion.
-bool needs_traffic(const TraceEvent& event) {
-  if (!event.note->messages.empty()) return false;  // the world knows whether it selected any
-  const std::vector<std::string>& settings = event.note->settings;
-  if (event.kind == EventKind::disk_fault) {  // reads, which use the throughput, are not traced
-    return static_cast<DiskFault>(event.detail) == DiskFault::changed &&
-           std::find(settings.begin(), settings.end(), "throughput") == settings.end();
+void note_impossible_faults(const Scenario& scenario, Reading& reading) {
+  for (const uint32_t i : written_rules(scenario)) {
+    const At list{*scenario.tree.find("faults"), nullptr, "/faults"};
+    const FaultRule& rule = scenario.faults[i];
+    if (may_find_nothing(rule.action)) continue;
+    if (too_late(rule, scenario) && !may_vary(scenario, "/duration")) {
+      reading.problem(
+          list.element(i),
+          "this fault is never injected: faults end at " + format_duration(scenario.duration), "",
+          R"(let it begin earlier, or set a longer "duration")");
+    } else if (parts_a_single_server(rule, scenario.nodes) && !may_vary(scenario, "/nodes")) {
+      reading.problem(list.element(i), "a partition needs two servers", "",
+                      R"(remove it, or raise "nodes")");
+    }
   }
-  return event.kind == EventKind::partition || event.kind == EventKind::hold ||
-         event.kind == EventKind::link || event.kind == EventKind::slow;
 }
 
 }  // namespace
 
 void Heeded::take(const TraceEvent& event) {
-  if (event.kind == EventKind::send) {
-    uint64_t& sent = sent_[{event.node, event.peer}];
-    sent = std::max(sent, event.a + 1);
-  } else if (event.kind == EventKind::fact && event.fact.type != nullptr) {
-    std::vector<FactEvent>& kept = facts_[{event.channel, event.fact.type->name}];
-    if (kept.size() < kFactsKeptForWarnings) {
-      kept.push_back({event.fact, kNoNode, event.time, event.number, event.channel, event.node});
-    }
-  } else if (is_story_event(event)) {
-    story_events_.insert(event.a);
-  }
-  if (event.note || !waiting_.empty()) watch(event);
-}
-
-// An action also has an event at its beginning.
-bool Heeded::has_result(const StorySpec& story, uint32_t entry) const {
-  return story_events_.count(entry) > (story.entries[entry].has_pattern() ? 0U : 1U);
-}
-
-void Heeded::watch(const TraceEvent& event) {
-  constexpr size_t kMostWatched = 64;  // further faults count as used
-  const auto stop_watching = [&](uint64_t strike) {
-    std::erase_if(waiting_, [&](const TraceEvent& fault) { return fault.note->strike == strike; });
-  };
-  if (event.kind == EventKind::phase) waiting_.clear();
-  for (const TraceEvent& fault : waiting_) {
-    if (is_affected(event, fault)) unused_.erase(fault.note->strike);
-  }
-  std::erase_if(waiting_,
-                [&](const TraceEvent& fault) { return unused_.count(fault.note->strike) == 0; });
-  if (!event.note) return;
-  const uint64_t strike = event.note->strike;
-  if (event.note->ends) return stop_watching(strike);
-  if (!needs_traffic(event)) return;
-  if (waiting_.size() == kMostWatched) {
-    unused_.erase(strike);
-    return;
-  }
-  waiting_.push_back(event);
-  unused_.insert(strike);
-}
-
-bool Heeded::changed(const StruckFault& fault) const {
-  return fault.changed && unused_.count(fault.id.packed()) == 0;
+  if (event.kind != EventKind::fact || event.fact.type == nullptr) return;
+  std::vector<FactEvent>& kept = facts_[{event.channel, event.fact.type->name}];
+  if (kept.size() < kFactsKeptForWarnings)
+    kept.push_back({event.fact, kNoNode, event.time, event.number, event.channel, event.node});
 }
 
 std::vector<FactEvent> Heeded::facts(uint16_t group) const {
@@ -326,11 +282,6 @@ std::vector<FactEvent> Heeded::facts(uint16_t group) const {
   std::sort(out.begin(), out.end(),
             [](const FactEvent& a, const FactEvent& b) { return a.event < b.event; });
   return out;
-}
-
-uint64_t Heeded::sent(NodeId from, NodeId to) const {
-  const auto found = sent_.find({from, to});
-  return found == sent_.end() ? 0 : found->second;
 }
 
 // These are mistakes in the protocol, so they have no place in the scenario.
@@ -353,50 +304,88 @@ bool may_be_in_vain(const Scenario& scenario) {
   const auto has_steps = [](const ScenarioGroup& group) {
     return group.unused_steps && !group.unused_steps(group.plan, {}).empty();
   };
-  return !scenario.faults.empty() || scenario.story || !scenario.overrides.empty() ||
-         !scenario.absent_overrides.empty() ||
-         std::any_of(scenario.groups.begin(), scenario.groups.end(), has_steps);
+  return std::any_of(scenario.groups.begin(), scenario.groups.end(), has_steps);
 }
 
-std::vector<Problem> in_vain(const Scenario& scenario) {
-  const Value* faults = scenario.tree.find("faults");
-  if (scenario.repro() != nullptr) return {};
+bool is_staged(const Scenario& scenario) {
+  return scenario.repro() != nullptr || scenario.has_chosen_faults ||
+         scenario.tree.find("playground") != nullptr || has_continuation(scenario.tree);
+}
+
+bool is_sampled(const Scenario& scenario) {
+  return !scenario.swarm.empty() || !scenario.drawn.empty() ||
+         scenario.tree.find("swarm") != nullptr ||
+         (scenario.story && (scenario.story->is_workload || scenario.story->is_drawn));
+}
+
+bool may_find_nothing(const Action& action) {
+  return action.as<faults::Heal>() != nullptr || action.as<faults::Release>() != nullptr;
+}
+
+std::vector<Problem> scenario_mistakes(const Scenario& scenario) {
+  if (is_staged(scenario)) return {};
   Reading reading;
-  warn_of_independent_groups(scenario, reading);
   const Value* properties = scenario.tree.find("properties");
   for (size_t i = 0; properties != nullptr && i < properties->items.size(); ++i) {
     const std::string& name = properties->items[i].text;
     if (!name.starts_with('-') || !is_always_checked(name.substr(1))) continue;
     reading.problem(
         At{*properties, nullptr, "/properties"}.element(i),
-        name.substr(1) + " is always checked, so this entry has no effect",
+        name.substr(1) + " is always checked, so this entry has no effect", "",
         name == "-no_crash" ? R"(the setting "restart" allows a program to exit)" : "remove it");
   }
-  for (size_t i = 0; faults && i < scenario.faults.size() && i < faults->items.size(); ++i) {
-    if (!too_late(scenario.faults[i], scenario)) continue;
-    reading.problem(
-        At{*faults, nullptr, "/faults"}.element(i),
-        "this fault is never injected: faults end at " + format_duration(scenario.duration),
-        "a longer \"duration\" includes it");
-  }
+  // The violation that it expects may well come first.
+  if (scenario.expect.verdict == Verdict::pass) note_impossible_faults(scenario, reading);
   std::vector<Problem> out = reading.problems();
   if (scenario.story)
-    out.insert(out.end(), scenario.story->warnings.begin(), scenario.story->warnings.end());
+    out.insert(out.end(), scenario.story->mistakes.begin(), scenario.story->mistakes.end());
   return out;
 }
 
-std::vector<Problem> in_vain(const Scenario& scenario, const RunResult& result,
-                             const Heeded& heeded) {
+void refuse_mistakes(const Scenario& scenario) {
+  if (std::vector<Problem> mistakes = scenario_mistakes(scenario); !mistakes.empty())
+    throw InputError(scenario.source, std::move(mistakes));
+}
+
+std::vector<Problem> scenario_warnings(const Scenario& scenario) {
+  if (scenario.repro() != nullptr) return {};
+  Reading reading;
+  warn_of_independent_groups(scenario, reading);
+  std::vector<Problem> out = reading.problems();
+  if (!scenario.story) return out;
+  const StorySpec& story = *scenario.story;
+  out.insert(out.end(), story.warnings.begin(), story.warnings.end());
+  if (is_staged(scenario)) out.insert(out.end(), story.mistakes.begin(), story.mistakes.end());
+  return out;
+}
+
+std::vector<FaultEffect> written_faults(const Scenario& scenario, const RunResult& result) {
+  std::vector<FaultEffect> out;
+  if (scenario.repro() != nullptr) return out;
+  for (const uint32_t i : written_rules(scenario)) {
+    const FaultRule& rule = scenario.faults[i];
+    out.push_back(outcome_of(rule, rule.id == kByPlace ? i : rule.id, scenario, result,
+                             has_ended(scenario, result)));
+    out.back().place = scenario.tree.find("faults")->items[i].place;
+    out.back().pointer = "/faults/" + std::to_string(i);
+  }
+  add_overrides(scenario, result, out);
+  add_story_faults(scenario, result, out);
+  return out;
+}
+
+std::vector<Problem> run_warnings(const Scenario& scenario, const RunResult& result,
+                                  const Heeded& heeded, bool has_verdict) {
   std::vector<Problem> out = unhandled_warnings(result.unhandled);
   if (scenario.repro() != nullptr) return out;
-  const bool ended = result.virtual_time >= Time{} + scenario.duration;
+  const bool decides = has_verdict && !is_staged(scenario) && !is_sampled(scenario);
   Reading reading;
-  // Faults that the seed has sampled need not have an effect.
-  if (!is_sampled_setting(scenario, "/faults"))
-    check_faults(scenario, result, heeded, ended, reading);
-  check_story(scenario, result, heeded, reading);
-  if (ended) check_steps(scenario, heeded, reading);
-  if (ended) check_overrides(scenario, heeded, reading);
+  for (const FaultEffect& fault : written_faults(scenario, result)) {
+    if (fault.why_idle.empty() || (decides && !fault.may_be_idle)) continue;
+    reading.problem(fault.place, fault.pointer,
+                    "this " + fault.kind + " had no effect in this run: " + fault.why_idle);
+  }
+  if (result.virtual_time >= Time{} + scenario.duration) check_steps(scenario, heeded, reading);
   for (Problem& problem : reading.problems()) out.push_back(std::move(problem));
   return out;
 }
@@ -414,7 +403,7 @@ std::map<uint32_t, std::string> missed_faults(const Scenario& scenario, const Ru
     if (fault == nullptr && earliest(rule) > result.virtual_time) {
       reason = "the run ended earlier";
     } else if (fault == nullptr || message_fault(rule.action) != nullptr) {
-      reason = idle_reason(rule, id, result, {}, true);
+      reason = idle_reason(rule, id, scenario, result, true);
     } else if (names_a_call(rule) && !fault->call) {
       reason = "no target made the call of its \"crash_point\" in time";
     }

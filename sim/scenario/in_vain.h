@@ -1,10 +1,7 @@
-// What a scenario asks for in vain: no errors, as a shorter run or another seed may well leave
-// something out, but words that their author will want to hear of. Of a saved run nothing is said:
-// shrinking leaves such things.
+// What a scenario asks for in vain. A saved run is exempt, because shrinking leaves such things.
 #pragma once
 
 #include <map>
-#include <set>
 #include <string_view>
 #include <vector>
 
@@ -13,44 +10,53 @@
 
 namespace ordain {
 
-// What has to be remembered of a run's events to say what it had no use for.
+// The facts of a run that tell which of an operator's steps it had no use for.
 class Heeded {
  public:
   void take(const TraceEvent& event);
-
-  // Whether a fault that struck changed anything: a restart of a node that is up does not.
-  bool changed(const StruckFault& fault) const;
-  // How many messages were sent from one node to the other.
-  uint64_t sent(NodeId from, NodeId to) const;
   // The first facts of each type that a group reported (kFactsKeptForWarnings), in order.
   std::vector<FactEvent> facts(uint16_t group) const;
-  // Returns whether the result of a story's entry was seen.
-  bool has_result(const StorySpec& story, uint32_t entry) const;
 
  private:
-  void watch(const TraceEvent& event);
-
-  // The first events of the faults in force that have affected no message, task or write yet.
-  std::vector<TraceEvent> waiting_;
-  std::set<uint64_t> unused_;  // the strikes that wait, or that ended while they waited
   std::map<std::pair<uint16_t, std::string_view>, std::vector<FactEvent>> facts_;
-  std::map<std::pair<NodeId, NodeId>, uint64_t> sent_;
-  std::multiset<uint64_t> story_events_;  // the entry of each
 };
+
+// Returns whether a run's warnings need a Heeded that has taken its events.
+bool may_be_in_vain(const Scenario& scenario);
 
 // Returns a warning for each type of message that a kind of node received and did not handle.
 std::vector<Problem> unhandled_warnings(const UnhandledMessages& unhandled);
 
-// Whether the scenario has faults, overrides or operator steps that a run may leave unused.
-bool may_be_in_vain(const Scenario& scenario);
+// Returns whether nobody has written its faults and entries as a test: the scenario is a saved run
+// or a playground, or Ordain has chosen its faults.
+bool is_staged(const Scenario& scenario);
+// Returns whether its seed samples faults or settings, so that other seeds have other runs.
+bool is_sampled(const Scenario& scenario);
+// A `heal` or `release` only makes sure that no such fault is left.
+bool may_find_nothing(const Action& action);
 
-// What no run can heed: faults after the end.
-std::vector<Problem> in_vain(const Scenario& scenario);
+// Returns what no run can do as it is written, such as a fault after the end. No run of such a
+// scenario passes. It still opens, because earlier releases have accepted it.
+std::vector<Problem> scenario_mistakes(const Scenario& scenario);
+void refuse_mistakes(const Scenario& scenario);  // throws them as an InputError
+// Returns the doubts that leave its verdict true. A playground's mistakes are among them.
+std::vector<Problem> scenario_warnings(const Scenario& scenario);
 
-// What this run had no use for: faults and operator steps that changed nothing, overrides of
-// choices that were never made, and messages that no handler took (also in a saved run).
-std::vector<Problem> in_vain(const Scenario& scenario, const RunResult& result,
-                             const Heeded& heeded);
+// What became of an entry of "faults" or "overrides" in one run.
+struct FaultEffect {
+  Place place;
+  std::string pointer, kind;
+  bool has_acted = false;
+  std::string why_idle{};  // empty if it has acted, or need not act in every run
+  bool may_be_idle = false;
+};
+std::vector<FaultEffect> written_faults(const Scenario& scenario, const RunResult& result);
+
+// Returns the warnings about a run: idle faults that do not decide its verdict, operator steps that
+// changed nothing, and messages that no handler took. Without `has_verdict`, it has all idle
+// faults.
+std::vector<Problem> run_warnings(const Scenario& scenario, const RunResult& result,
+                                  const Heeded& heeded, bool has_verdict);
 
 // Returns why the run did not inject each single fault as it is written, by position in "faults".
 std::map<uint32_t, std::string> missed_faults(const Scenario& scenario, const RunResult& result);

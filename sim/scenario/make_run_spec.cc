@@ -285,6 +285,8 @@ PreparedRun prepare_run(const Scenario& scenario, const Registry& registry, uint
   PreparedRun out{drawn ? std::move(*drawn) : Scenario(scenario), {}};
   out.scenario.seed = seed;
   decide_disturbance(out.scenario, scenario, registry);
+  out.scenario.requested = scenario.requested;
+  out.scenario.has_chosen_faults = scenario.has_chosen_faults;
   prepare_groups(out.scenario, registry);
   add_continuation(out.scenario, registry);
   out.spec = make_run_spec(out.scenario, registry);

@@ -65,10 +65,19 @@ void Reading::problem(Place place, std::string pointer, std::string message, std
        std::move(pointer)});
 }
 
-void Reading::warn(const At& at, std::string message, std::string suggestion) {
+void Reading::note(const At& at, std::string message, std::string suggestion,
+                   std::vector<Problem>& to) {
   Reading one(options_, option_names_);
   one.problem(at, std::move(message), "", std::move(suggestion));
-  if (warnings_.size() < kListed) warnings_.push_back(one.problems().front());
+  if (to.size() < kListed) to.push_back(one.problems().front());
+}
+
+void Reading::warn(const At& at, std::string message, std::string suggestion) {
+  note(at, std::move(message), std::move(suggestion), warnings_);
+}
+
+void Reading::mistake(const At& at, std::string message, std::string suggestion) {
+  note(at, std::move(message), std::move(suggestion), mistakes_);
 }
 
 bool Reading::has_problem_at(std::string_view pointer) const {

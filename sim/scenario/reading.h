@@ -57,6 +57,9 @@ class Reading {
   // Notes a doubt about input that is accepted.
   void warn(const At& at, std::string message, std::string suggestion);
   const std::vector<Problem>& warnings() const { return warnings_; }
+  // Notes input that cannot check what it says. The scenario opens, but no run of it passes.
+  void mistake(const At& at, std::string message, std::string suggestion);
+  const std::vector<Problem>& mistakes() const { return mistakes_; }
 
   // Suggestions cost an edit distance each, which a hostile file must not ask for by the thousand.
   std::string suggest(std::string_view word, const std::vector<std::string>& known) const;
@@ -71,6 +74,8 @@ class Reading {
   friend class detail::ServerWords;
   friend struct detail::UnknownKey;
 
+  void note(const At& at, std::string message, std::string suggestion, std::vector<Problem>& to);
+
   struct Located {
     Place place;
     Problem problem;
@@ -79,7 +84,7 @@ class Reading {
 
   std::vector<std::string> options_, option_names_;
   std::vector<Located> problems_;
-  std::vector<Problem> warnings_;
+  std::vector<Problem> warnings_, mistakes_;
   std::vector<std::shared_ptr<const detail::UnknownKey>> unknown_keys_;
   size_t unlisted_ = 0;
   Groups nodes_;

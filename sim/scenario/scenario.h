@@ -46,6 +46,16 @@ struct ScenarioSwarm {
 };
 }  // namespace detail
 
+struct NamedFault;  // faults/named_faults.h
+
+// The kinds of fault that a command, a cluster file or a swarm's "only" has named.
+struct RequestedKinds {
+  std::vector<const NamedFault*> rows{};
+  bool are_sampled = false;  // so a single run may lack them
+  // The rules of "faults" are Ordain's way to inject them, apart from those that an option has set.
+  bool has_generated_rules = false;
+};
+
 // A group of nodes, with everything that is its own.
 struct ScenarioGroup {
   std::string name;  // "shard2"; empty where the scenario has one group
@@ -98,6 +108,8 @@ struct Scenario {
   std::shared_ptr<const StorySpec> story{};  // null without "events"
   std::vector<SettingTime> long_settings{};  // see setting_times.h
   bool leaves_out_swarm = false;             // see story_swarm.h
+  RequestedKinds requested{};
+  bool has_chosen_faults = false;  // by a strategy or a search, in place of the written ones
 
   ordain::detail::ScenarioSwarm detail{};  // internal
   // Of a repro from a file: loads another tree with the same options (repro_origin.h). May be null.

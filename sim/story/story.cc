@@ -68,12 +68,6 @@ bool StorySpec::has_checks() const {
                      [](const StoryEntry& entry) { return entry.is_check(); });
 }
 
-bool StorySpec::only_waits() const {
-  if (first_added == 0U) return false;
-  return std::all_of(entries.begin(), entries.end(),
-                     [](const StoryEntry& entry) { return entry.kind == StoryEntry::Kind::wait; });
-}
-
 size_t count_actions(const std::vector<StoryEntry>& entries, const std::string& name) {
   return std::count_if(entries.begin(), entries.end(),
                        [&](const StoryEntry& entry) { return entry.call.name == name; });

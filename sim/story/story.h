@@ -101,9 +101,9 @@ struct StorySpec {
   uint32_t first_client = 0, clients = 0;  // the story's own, in the last group's numbers
   // The loader adds the rest once the nodes are numbered, so a ClusterPlan lacks it.
   std::vector<FaultRule> rules{};
-  std::vector<Problem> warnings{};
-  std::optional<Time> earliest_end{};  // none: the run ends at its duration
-  bool is_exact = true;                // each entry must happen as written
+  std::vector<Problem> warnings{}, mistakes{};  // see Reading
+  std::optional<Time> earliest_end{};           // none: the run ends at its duration
+  bool is_exact = true;                         // each entry must happen as written
   bool has_disk_budget = false;  // the scenario writes one, which therefore limits the entries
   // Other faults disturb the run. An entry that cannot happen is skipped, and none is a violation.
   bool is_workload = false;
@@ -137,7 +137,6 @@ struct StorySpec {
   bool has_required_checks() const {
     return std::any_of(entries.begin(), entries.end(), std::mem_fn(&StoryEntry::is_required));
   }
-  bool only_waits() const;
 };
 
 // An entry's rule has an even id. The next id is that of the rule that finds its pattern's first

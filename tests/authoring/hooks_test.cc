@@ -87,7 +87,7 @@ TEST(Hooks, AMessageThatIsNeitherHandledNorIgnoredIsCountedAndReported) {
   const RunResult result = run(diskless_spec(), 1);
   EXPECT_EQ(result.messages.delivered, 18U);
   EXPECT_EQ(result.unhandled, (UnhandledMessages{{{"Diskless", "Stray"}, 6}}));
-  const std::vector<Problem> warnings = in_vain(Scenario{}, result, Heeded{});
+  const std::vector<Problem> warnings = unhandled_warnings(result.unhandled);
   ASSERT_EQ(warnings.size(), 1U);
   EXPECT_EQ(warnings[0].text(),
             "Diskless received 6 Stray messages that no handler took; add Stray to "

@@ -29,7 +29,8 @@ std::vector<Measurements> empty_columns(const std::vector<Variant>& variants) {
 // The swarm samples first, so that all variants get the same samples and their own settings win.
 PreparedRun prepare_variant(const Registry& registry, const Scenario& sampled,
                             const Variant& variant, Measurements& column) {
-  const OtherProtocol other = with_protocol(sampled, variant.protocol, variant.config, registry);
+  OtherProtocol other = with_protocol(sampled, variant.protocol, variant.config, registry);
+  other.scenario.requested = sampled.requested;
   column.left_out = other.left_out;
   return prepare(registry, other.scenario, sampled.seed);
 }

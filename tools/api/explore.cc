@@ -189,14 +189,15 @@ Conclusion conclude_search(const Scenario& scenario, const ExploreResult& result
     all.operations.ok = result.input->ok.size();
     activity = activity_of_search(scenario, *result.input);
   }
-  Conclusion out = conclude(scenario, all, activity);
-  if (!out.passed() && !out.remarks().empty()) return out;  // a rule about its input objects
+  Scenario searched = scenario;
+  searched.has_chosen_faults = true;
+  Conclusion out = conclude(searched, all, activity);
+  if (!out.passed() && out.first_of_a_run() == nullptr) return out;  // its input is lacking
   if (result.cut == CutBy::interrupted) out.add(interruption());
   const char* clean = result.cut == CutBy::depth ? "no violation up to the depth bound"
                                                  : "no violation within the bounds";
   out.summary = verdict_text(scenario.expect, all.verdict, all.violations,
-                             all.undecided.empty() ? clean : all.undecided) +
-                out.remarks();
+                             all.undecided.empty() ? clean : all.undecided);
   return out;
 }
 

@@ -4,7 +4,6 @@
 #include <chrono>
 
 #include "sim/base/text.h"
-#include "sim/check/conclusion/account_text.h"
 #include "sim/check/job_goal.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/campaign/time_limit.h"
@@ -73,13 +72,7 @@ Conclusion conclude_story(const Registry& registry, const PreparedRun& workload,
   } else if (found.failure && found.failure->run.verdict == Verdict::violation) {
     out.summary = verdict_text(story.expect, Verdict::violation, found.failure->run.violations, "");
   } else if (out.passed() && !found.failure) {
-    out.summary = "no violation in " + coverage.text() + out.remarks();
-    // A pass of all placements could otherwise be read as a proof of the expectations.
-    const auto& account = out.evidence.story.account;
-    if (const std::string excused = account ? excused_remark(*account) : ""; !excused.empty()) {
-      out.add({VerdictRule::account, excused});
-      out.summary += "; " + excused;
-    }
+    out.summary = "no violation in " + coverage.text();
   }
   return out;
 }

@@ -49,6 +49,6 @@ Scenario load_text(const Registry& registry, std::string_view json, const LoadOp
       registry, inputs.load(json, "scenario.json", {parse_settings(options.settings)}), inputs);
 }
 
-std::vector<Problem> warnings(const Scenario& scenario) { return in_vain(scenario); }
+std::vector<Problem> warnings(const Scenario& scenario) { return scenario_warnings(scenario); }
 
 }  // namespace ordain::api

@@ -189,7 +189,7 @@ RunOutcome run_summarized(const Registry& registry, const PreparedRun& prepared,
   const RunResult& result = out.result = std::move(judged.result);
   summary = std::move(judged.summary);
   set_conclusion(out, conclude(scenario, summary));
-  out.warnings = in_vain(scenario, result, heeded);
+  out.warnings = run_warnings(scenario, result, heeded, true);
   try {
     add_descriptions(registry, prepared, options, out);
   } catch (const std::exception&) {

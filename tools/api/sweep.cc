@@ -170,13 +170,14 @@ SweepOutcome sweep_in(const RunPlace& place, const Registry& registry, const Sce
     load_point(registry, scenario, options, i, out.points[i]);
   }
   std::set<std::string> warned;
-  for (const Problem& problem : in_vain(scenario)) warned.insert(problem.message);
+  for (const Problem& problem : scenario_warnings(scenario)) warned.insert(problem.message);
   if (!control.stopped()) run_points(place, registry, options, out.points);
   while (!out.points.empty() && out.points.back().runs.runs == 0) out.points.pop_back();
   Conclusion all;
   for (const SweepPoint& point : out.points) {
     all.add(conclusion_naming(point));
-    for (const std::vector<Problem>& problems : {in_vain(point.scenario), point.runs.warnings}) {
+    for (const std::vector<Problem>& problems :
+         {scenario_warnings(point.scenario), point.runs.warnings}) {
       for (const Problem& problem : problems) {
         if (warned.insert(problem.message).second) out.warnings.push_back(problem);
       }

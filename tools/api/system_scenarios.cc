@@ -11,6 +11,7 @@
 #include "sim/scenario/prepare_groups.h"
 #include "sim/scenario/request/setting_names.h"
 #include "sim/scenario/swarm/default_ranges.h"
+#include "sim/scenario/swarm/story_swarm.h"
 #include "sim/scenario/swarm_ranges.h"
 #include "sim/scenario/systems.h"
 #include "tools/api/loading/given_inputs.h"
@@ -172,10 +173,14 @@ std::vector<CampaignScenario> further_scenarios(const Registry& registry, const 
   return swarms.take();
 }
 
-Scenario load_for_seed(const Registry& registry, const std::string& path,
-                       const ScenarioRequest& request, const std::vector<std::string>& inputs,
-                       const std::string& seed) {
-  if (!is_seed_token(seed)) return load_request(registry, path, request, inputs);
+Scenario load_for_seed(const Registry& registry, const std::string& path, ScenarioRequest request,
+                       const std::vector<std::string>& inputs, const std::string& seed) {
+  if (!is_seed_token(seed)) {
+    Scenario out = load_request(registry, path, request, inputs);
+    disturb_every_seed(out, registry);
+    return out;
+  }
+  request.is_for_token = true;
   const PathClaimScope claims;
   const SeedToken token = read_seed_token(seed);
   if (auto replaced = replaced_scenario_of(token, registry, path, request))

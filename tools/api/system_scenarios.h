@@ -25,8 +25,7 @@ std::vector<CampaignScenario> further_scenarios(const Registry& registry, const 
                                                 const Scenario& main, bool has_inputs = false);
 
 // Loads the scenario for a value of --seed. A token selects among a system's scenarios.
-Scenario load_for_seed(const Registry& registry, const std::string& path,
-                       const ScenarioRequest& request, const std::vector<std::string>& inputs,
-                       const std::string& seed);
+Scenario load_for_seed(const Registry& registry, const std::string& path, ScenarioRequest request,
+                       const std::vector<std::string>& inputs, const std::string& seed);
 
 }  // namespace ordain::api

@@ -1,4 +1,6 @@
 // `run --compare`: the same scenario, seeds and faults, with each protocol or configuration.
+#include <algorithm>
+#include <array>
 #include <set>
 
 #include "sim/base/error.h"
@@ -52,14 +54,12 @@ Conclusion failures_of_variants(const RunJob& job, const std::vector<Contender>&
   return out;
 }
 
-// A fault that waits for a fact may spare a variant, which then looks better than it is.
-void warn_of_spared_variants(const RunJob& job, const std::vector<Contender>& columns,
-                             const std::vector<Conclusion>& conclusions) {
-  for (size_t i = 0; i < columns.size() && job.loaded().swarm.empty(); ++i) {
-    const std::vector<std::string> idle = conclusions[i].evidence.faults_without_effect();
-    if (idle.empty()) continue;
-    job.printer.warn({{join(idle, ", ") + " took effect in no run of " + columns[i].heading}});
-  }
+// A fault that waits for a fact may spare a variant, whose figures would then flatter it.
+bool spares_a_variant(const Conclusion& conclusion) {
+  return std::ranges::any_of(conclusion.reasons, [](const VerdictReason& reason) {
+    return is_listed(reason.rule,
+                     std::array{VerdictRule::faults, VerdictRule::story, VerdictRule::scenario});
+  });
 }
 
 // The scenario's faults were chosen for its own protocol.
@@ -216,25 +216,28 @@ Report run_comparison(RunJob& job) {
       in_jobs(job.jobs), job.registry, job.loaded(),
       {job.variants, job.seeds(), job.command.outage(), display.control()}, &of_variants);
   display.finish();
-  warn_of_spared_variants(job, outcome.variants, of_variants);
   warn_of_intolerant_variants(job, of_variants);
-  job.printer.warn(job.warnings_of({}, outcome.conclusion.evidence));
+  job.printer.warn(job.warnings_of({}, outcome.conclusion));
   const Conclusion failures = failures_of_variants(job, outcome.variants, of_variants);
   for (VerdictReason& reason : outcome.conclusion.reasons) {
     if (&reason == outcome.conclusion.first_of_a_run() && !failures.reasons.empty())
       reason.again = failures.reasons.front().again;
   }
+  const std::vector<Contender> none;
+  const std::vector<Contender>& compared =
+      spares_a_variant(outcome.conclusion) ? none : outcome.variants;
   const CompareReport report{job.loaded().name, job.seeds().first,
                              job.seeds().last,  job.command.outage(),
-                             outcome.variants,  outcome.status == api::Status::interrupted,
+                             compared,          outcome.status == api::Status::interrupted,
                              stopwatch.ms(),    outcome.conclusion};
   ordain::report::MeasuredRows rows{{"protocol"}, {}, {}};
-  for (const Contender& variant : outcome.variants) {
+  for (const Contender& variant : compared) {
     rows.values.push_back({variant.heading});
     rows.runs.push_back(&variant);
   }
   const std::string summary =
-      runs_summary(report.scenario, job.seeds(), rows.runs, outcome.conclusion);
+      compared.empty() ? outcome.conclusion.summary
+                       : runs_summary(report.scenario, job.seeds(), rows.runs, outcome.conclusion);
   std::string result = status_line(outcome.status, summary, job.palette);
   std::vector<std::string> notes = compare_notes(report);
   std::string closing;
@@ -256,9 +259,13 @@ Report run_comparison(RunJob& job) {
   Report out =
       job.output.format == "csv"
           ? csv_report(job.printer, &rows, outcome.status, result)
-          : job.report(outcome.status,
-                       {[&] { return result + compare_text(report, job.palette) + closing; },
-                        [&] { return compare_json(report); }});
+          : job.report(outcome.status, {[&] {
+                                          return compared.empty()
+                                                     ? result
+                                                     : result + compare_text(report, job.palette) +
+                                                           closing;
+                                        },
+                                        [&] { return compare_json(report); }});
   job.files->add_page(
       out, [&] { return summary_page(report.scenario, outcome.status, summary, notes, rows); });
   return out;

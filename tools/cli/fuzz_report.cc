@@ -11,6 +11,7 @@
 #include "sim/explore/counterexample/fault_needs.h"
 #include "sim/explore/shrink/budget.h"
 #include "sim/scenario/faults/byzantine_properties.h"
+#include "sim/scenario/in_vain.h"
 #include "tools/api/save_failures.h"
 #include "tools/cli/campaign_end.h"
 #include "tools/cli/reports/checked_text.h"
@@ -185,6 +186,9 @@ std::string scenario_text(const FuzzReport& report, size_t i, const Palette& pal
   out += unchecked_row(switched_off_properties(scenario, report.registry), palette);
   out += one_size_row(report.scenarios, report.outcome, i, palette);
   out += evidence_text(outcome.evidence, outcome.runs, outcome.probes, palette);
+  if (scenario.nodes.subject() == TestSubject::protocol && !is_sampled(scenario) &&
+      outcome.evidence.faults.empty() && !has_uncounted_faults(scenario))
+    out += labelled(palette, "faults", "the scenario has none; try --faults auto");
   if (!outcome.unreached.empty()) out += labelled(palette, "reach", reach_text(outcome));
   return out;
 }

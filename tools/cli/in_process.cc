@@ -121,7 +121,7 @@ Reported<api::SeedsOutcome> Runner::run_seeds(api::Seeds seeds) const {
   findings.status = outcome.status;
   findings.conclusive &= is_conclusive(outcome.status);
   findings.report = std::string(api::name_of(outcome.status)) + " after " +
-                    count(outcome.runs, "seed") + outcome.conclusion.remarks() +
+                    count(outcome.runs, "seed") + outcome.conclusion.uncounted_reasons() +
                     (failure == nullptr            ? ". The first run"
                      : shown == outcome.seeds.last ? ". The last run"
                                                    : ". An undecided run") +

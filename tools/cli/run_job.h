@@ -54,7 +54,7 @@ class RunJob : public JobOf<RunCommand> {
   // Returns the command that runs one seed of a scenario.
   CommandLine seed_command(uint64_t seed, size_t scenario = 0) const;
   api::SeedsOptions seeds_options(ProgressDisplay& display) const;
-  Warnings warnings_of(const std::vector<Problem>& problems, const Evidence& evidence,
+  Warnings warnings_of(const std::vector<Problem>& problems, const Conclusion& conclusion,
                        size_t scenario = 0) const;
 
   std::vector<ListedScenario> scenarios;

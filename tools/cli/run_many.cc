@@ -29,7 +29,7 @@ std::string seeds_summary(const std::string& name, api::Seeds seeds, uint64_t ru
   return name +
          (seeds.first == seeds.last ? ", seed " + first
                                     : ", seeds " + first + " to " + std::to_string(seeds.last)) +
-         ": " + counts + conclusion.remarks();
+         ": " + counts + conclusion.uncounted_reasons();
 }
 
 std::string failed_seed_text(const RunResult& result, const Scenario& scenario) {
@@ -152,7 +152,7 @@ Report run_many(RunJob& job) {
     out.output +=
         configuration_rows(job, job.command.scenario, scenario, FailedSeed{job.seeds().first});
   }
-  out.add(job.warnings_of(outcome.warnings, outcome.conclusion.evidence));
+  out.add(job.warnings_of(outcome.warnings, outcome.conclusion));
   job.files->add_junit(out, [&] {
     JunitSuite suite =
         checked_suite(job.registry, scenario, outcome.conclusion, outcome.runs, outcome.probes,

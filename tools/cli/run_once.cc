@@ -1,7 +1,6 @@
 // `ordain run` with one seed.
 #include "sim/explore/campaign/seed_token.h"
 #include "sim/platform/handler_output.h"
-#include "tools/api/loading/unmet_settings.h"
 #include "tools/api/requests.h"
 #include "tools/api/seeds.h"
 #include "tools/api/with_seed.h"
@@ -95,9 +94,7 @@ Report run_and_report(RunJob& job, const PreparedRun& prepared) {
 
   Report out = make_report(report, job.output, stopwatch.ms());
   out.output += explanation;
-  out.add(job.warnings_of(run.warnings, run.conclusion.evidence));
-  if (run.result.messages.sent == 0)
-    out.add(idle_network_warnings(scenario, job.command.scenario.request, job.registry));
+  out.add(job.warnings_of(run.warnings, run.conclusion));
   if (run.divergence) out.after.emplace_back(divergence_text(*run.divergence, run.names));
   job.files->add_junit(out, report);
   return out;

@@ -124,7 +124,7 @@ Report run_several(RunJob& job) {
       const Conclusion& conclusion = result.conclusion;
       if (!job.output.quiet || !conclusion.passed())
         job.printer.stream(listed_text(result, job.palette));
-      job.printer.warn(job.warnings_of(result.warnings, conclusion.evidence, i));
+      job.printer.warn(job.warnings_of(result.warnings, conclusion, i));
       if (conclusion.passed())
         job.printer.warn(
             undetected_mutant_warnings(job.registry, scenario, job.command.scenario.request));

@@ -4,6 +4,7 @@
 #include "sim/run/export/event_text.h"
 #include "tools/api/requests.h"
 #include "tools/api/seeds.h"
+#include "tools/api/system_scenarios.h"
 #include "tools/cli/compare_report.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/progress.h"
@@ -179,7 +180,7 @@ Report run_sweep(RunJob& job) {
   options.load = [&](const std::vector<std::string>& more) {
     ScenarioRequest request = source.request;
     request.add_settings(more, "--sweep");
-    return api::load_request(job.registry, source.path, request, source.inputs);
+    return api::load_for_seed(job.registry, source.path, request, source.inputs, "");
   };
   const bool by_seed = options.keys.empty();
   if (by_seed) {
@@ -201,7 +202,7 @@ Report run_sweep(RunJob& job) {
                    : job.report(outcome.status, {[&] { return report.text(); },
                                                  [&] { return report.json(stopwatch.ms()); },
                                                  [&] { return report.result(); }});
-  out.add(job.warnings_of(outcome.warnings, outcome.conclusion.evidence));
+  out.add(job.warnings_of(outcome.warnings, outcome.conclusion));
   job.files->add_page(out, [&] { return report.page(); });
   job.files->add_junit(out, [&] { return report.suites(); });
   return out;

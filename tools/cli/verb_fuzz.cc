@@ -293,7 +293,7 @@ Report FuzzJob::execute() {
     if (outcome.scenarios[i].detail.has_options != outcome.scenarios[0].detail.has_options)
       continue;
     out.add(fault_warnings(registry, request.selected_faults(), outcome.scenarios[i].scenario,
-                           outcome.campaign.scenarios[i].evidence, outcome.scenarios.size() > 1));
+                           conclude(outcome.campaign.scenarios[i]), outcome.scenarios.size() > 1));
   }
   if (!end_ && !outcome.campaign.trouble.empty())
     output_errors.all.emplace_back("--report", Problem{"", outcome.campaign.trouble, "", ""});

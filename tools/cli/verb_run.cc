@@ -166,11 +166,11 @@ api::SeedsOptions RunJob::seeds_options(ProgressDisplay& display) const {
   return {command.verify, command.until_failure, {}, display.control()};
 }
 
-Warnings RunJob::warnings_of(const std::vector<Problem>& problems, const Evidence& evidence,
+Warnings RunJob::warnings_of(const std::vector<Problem>& problems, const Conclusion& conclusion,
                              size_t scenario) const {
   Warnings out = warnings_about(scenarios[scenario].scenario, problems);
   std::ranges::move(fault_warnings(registry, command.scenario.request.selected_faults(),
-                                   scenarios[scenario].scenario, evidence),
+                                   scenarios[scenario].scenario, conclusion),
                     std::back_inserter(out));
   return out;
 }

@@ -7,6 +7,7 @@
 
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
+#include "sim/scenario/in_vain.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/key_advice.h"
 #include "sim/scenario/story/continuation.h"
@@ -80,6 +81,7 @@ std::string validate_file(const Job& job, const std::string& file, const Scenari
   const Scenario scenario = inputs.load_file(file, request);
   // A continuation is read only for a sampled cluster.
   if (has_continuation(scenario.tree)) api::prepare(job.registry, scenario);
+  refuse_mistakes(scenario);
   job.printer.warn(warnings_about(scenario, api::warnings(scenario)));
   return write_scenario(scenario.tree);
 }

@@ -182,8 +182,8 @@ void write_written_account(const OpenedRun& run, JsonWriter& out) {
   StoryAccount account = *run.result().story_account;
   account.entries.resize(story->written());
   write_account(out, account, AccountOf::run);
-  if (const std::string remark = account_remark(account); !remark.empty())
-    out.field("account_remark", remark);
+  if (const std::string gaps = account_gaps(account); !gaps.empty())
+    out.field("account_gaps", gaps);
 }
 
 }  // namespace

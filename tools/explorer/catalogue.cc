@@ -71,7 +71,8 @@ void write_validated(const std::string& scenario, const Registry& registry, std:
     const std::string source = "scenario.json";
     const Scenario loaded =
         resolve_with_advice(read_json(scenario, source), source, registry, {}, nullptr, &problems);
-    for (Problem& problem : in_vain(loaded)) problems.push_back(std::move(problem));
+    for (const auto& found : {scenario_mistakes(loaded), scenario_warnings(loaded)})
+      problems.insert(problems.end(), found.begin(), found.end());
   } catch (const InputError& error) {
     problems = error.problems();
   }

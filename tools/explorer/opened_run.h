@@ -29,7 +29,7 @@ class OpenedRun {
 
   // Continues a run that grows.
   void extend(Time end, const Timeline::See& see);
-  void find_warnings() { warnings_ = in_vain(scenario_, result(), heeded_); }
+  void find_warnings() { warnings_ = run_warnings(scenario_, result(), heeded_, false); }
   void set_tree(Value tree) { scenario_.tree = std::move(tree); }
 
   const Registry& registry() const { return registry_; }

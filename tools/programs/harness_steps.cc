@@ -5,6 +5,7 @@
 
 #include "sim/base/quirks/program_tests.h"
 #include "sim/base/text.h"
+#include "sim/scenario/request/requested_faults.h"
 #include "tools/files/path_claims.h"
 #include "tools/programs/aimed_search.h"
 #include "tools/programs/binding.h"
@@ -41,6 +42,12 @@ Scenario TestPlan::load(const Registry& registry) const {
   Scenario out = cluster ? load_cluster_scenario(registry, *cluster, flags, settings)
                          : load_test_scenario(registry, flags, settings);
   out.seed = seed.value_or(out.seed);
+  // A setting that replaces all rules replaces a cluster file's choice of kinds too.
+  const bool has_own_rules = out.tree.find("faults")->place.line == 0;
+  TestFlags named = flags;
+  if (cluster && named.nemesis.empty() && !has_own_rules) named.nemesis = cluster->nemesis;
+  note_requested_kinds(out, selected_faults(named, cluster ? &*cluster : nullptr));
+  out.requested.has_generated_rules = true;
   return out;
 }
 

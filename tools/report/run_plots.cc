@@ -197,8 +197,12 @@ PlotPage RunPlots::finish(const std::string& title, const std::string& about,
   std::sort(operations_.begin(), operations_.end(),
             [](const Operation& a, const Operation& b) { return a.latency < b.latency; });
 
-  PlotPage page{
-      title, conclusion.status(), title + ", " + about + conclusion.remarks(), {}, table(), ""};
+  PlotPage page{title,
+                conclusion.status(),
+                title + ", " + about + conclusion.uncounted_reasons(),
+                {},
+                table(),
+                ""};
   if (operations_.empty()) page.table.clear();
   if (!result.undecided.empty()) page.notes.push_back("Undecided: " + result.undecided);
   JsonWriter out(page.data);

@@ -12,7 +12,6 @@ namespace {
 using enum EntryOutcome;
 
 const char* predicate_of(EntryOutcome outcome) {
-  if (outcome == excused) return "excused";
   return outcome == in_part ? "exercised only in part" : "not exercised";
 }
 
@@ -97,17 +96,30 @@ void write_runs(JsonWriter& out, const EntryRuns& one, AccountOf scope) {
 }  // namespace
 }  // namespace account_text
 
-std::string account_remark(const StoryAccount& account) {
+std::string account_gaps(const StoryAccount& account) {
   std::vector<std::string> clauses;
   account_text::add_clauses(account, EntryOutcome::not_exercised, clauses);
   account_text::add_clauses(account, EntryOutcome::in_part, clauses);
   return join(clauses, "; ");
 }
 
-std::string excused_remark(const StoryAccount& account) {
-  std::vector<std::string> clauses;
-  account_text::add_clauses(account, EntryOutcome::excused, clauses);
-  return join(clauses, "; ");
+std::string idle_entries(const StoryAccount& account, const std::vector<uint32_t>& entries) {
+  std::string out;
+  std::vector<std::string> others;
+  for (const uint32_t i : entries) {
+    if (i >= account.entries.size()) continue;
+    const EntryAccount& entry = account.entries[i];
+    const EntryRuns* idle = entry.find(EntryOutcome::not_exercised);
+    if (idle == nullptr || entry.outcomes.size() > 1) continue;
+    if (!out.empty()) {
+      others.push_back(account_text::short_name(account.entries, i));
+      continue;
+    }
+    out = entry.label + " was not exercised" + (idle->runs > 1 ? " in any run: " : ": ") +
+          idle->example.reason + "; correct or remove it";
+  }
+  if (!others.empty()) out += "; " + account_text::subject_of(others) + "not exercised either";
+  return out;
 }
 
 std::string unexercised_requirements(const StoryAccount& account) {
@@ -137,8 +149,9 @@ std::vector<AccountRow> account_rows(const StoryAccount& account, AccountOf scop
       }
     }
     if (has_rare_gap) rare.push_back(account_text::short_name(account.entries, i));
-    if (scope == AccountOf::campaign && !entry.ignored_event.empty())  // a single run warns
-      out.push_back({"ignored", "in at least one run, " + entry.ignored_event});
+    if (entry.ignored_event.empty()) continue;
+    const char* when = scope == AccountOf::campaign ? "in at least one run, " : "";
+    out.push_back({"ignored", when + entry.ignored_event});
   }
   if (!rare.empty()) {
     out.push_back(

@@ -80,10 +80,7 @@ api::Status Conclusion::status() const {
 
 void Conclusion::add(const VerdictReason& reason) {
   const api::Status before = status();
-  const auto rank = [](const VerdictReason& one) {
-    return std::pair(row_of(one.rule).status == api::Status::passed, one.rule);
-  };
-  const auto is_later = [&](const VerdictReason& known) { return rank(known) > rank(reason); };
+  const auto is_later = [&](const VerdictReason& known) { return known.rule > reason.rule; };
   reasons.insert(std::find_if(reasons.begin(), reasons.end(), is_later), reason);
   if (status() != before) summary = reason.text;
 }
@@ -99,7 +96,7 @@ const VerdictReason* Conclusion::first_of_a_run() const {
   return found == reasons.end() ? nullptr : &*found;
 }
 
-std::string Conclusion::remarks() const {
+std::string Conclusion::uncounted_reasons() const {
   std::string out;
   std::set<VerdictRule> seen{VerdictRule::completion};  // its status says enough
   for (const VerdictReason& reason : reasons) {

@@ -109,7 +109,7 @@ inline constexpr std::array kStepCounts{&Evidence::messages, &Evidence::timers, 
 
 struct Conclusion {
   std::string summary{};                 // follows the status on the result line
-  std::vector<VerdictReason> reasons{};  // by precedence; a pass has at most remarks
+  std::vector<VerdictReason> reasons{};  // by precedence; a pass has none
   Evidence evidence{};
 
   api::Status status() const;  // that of the first reason's rule
@@ -119,7 +119,7 @@ struct Conclusion {
   void add(const Conclusion& part);
   const VerdictReason* first_of_a_run() const;  // null if no reason has a seed
   // Returns "; TEXT" for each reason that no count of runs explains.
-  std::string remarks() const;
+  std::string uncounted_reasons() const;
   void write_members(JsonWriter& out) const;  // "status", as a number, and "reasons"
 };
 

@@ -8,14 +8,14 @@
 
 namespace ordain {
 
-// The rows of the table in rules.cc, in the order of their precedence, except that remarks on a
-// pass come last. JSON, JUnit and saved campaigns use these names.
+// The rows of the table in rules.cc, in the order of their precedence. JSON, JUnit and saved
+// campaigns use these names.
 BOOST_DEFINE_ENUM_CLASS(VerdictRule, determinism, completion, properties, expectation, replay,
                         limits, checkers, liveness, results, operations, some_success, timely_lines,
                         servers_answer, updates, every_function, changing_cas, closing_operations,
                         old_keys, final_reads, recovery, updates_recover, responses, disk_faults,
                         after_healing, before_healing, reach, damage, progress, every_kind, input,
-                        time_scales, property_input, activity, faults, story, account)
+                        time_scales, property_input, faults, story, scenario)
 
 struct VerdictReason {
   VerdictRule rule = VerdictRule::properties;

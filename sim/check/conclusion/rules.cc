@@ -46,10 +46,9 @@ std::string damage(const RuleInput& in) {
                              : ", because /disk/budget is 0");
 }
 
-// A single run may show a blocked protocol on purpose, or repeat one seed of a passing campaign.
 bool may_show_blocking(const RuleInput& in) {
   if (in.subject != TestSubject::protocol) return false;
-  return in.is_single_run ||
+  return in.may_be_idle ||
          (in.engine.has(quirk::passes_without_input) && !in.is_search && in.evidence->runs == 1);
 }
 
@@ -120,35 +119,9 @@ std::string missing_input(const RuleInput& in) {
 }
 
 std::string time_scales(const RuleInput& in) {
-  if (!in.must_outlast_time) return "";
+  if (in.time_beyond_faults.empty()) return "";
   return "no fault outlasted " + in.time_beyond_faults +
          "; shorten it for this test, or set /duration to choose the runs' length yourself";
-}
-
-std::string little_activity(const RuleInput& in) {
-  const Evidence& sum = *in.evidence;
-  if (sum.runs_without_model > 0) {
-    return "no model checked the operations, only assertions or invariants";
-  }
-  if (!in.engine.has(quirk::passes_without_input) && !missing_input(in).empty()) return "";
-  if (std::string text = blocked_groups(in); !text.empty()) return text;
-  if (sum.ok > 0 || !progress(in).empty()) return "";
-  if (sum.invoked > 0) return in.may_be_blocked ? "" : "no operation succeeded";
-  if (in.subject != TestSubject::protocol) {
-    return in.may_be_blocked ? "" : "no client ran an operation";
-  }
-  if (in.story_has_checks) return "";
-  if (in.story_only_waits && in.takes_clients) {
-    return "the story only waits: it has no operation, fault or expectation";
-  }
-  if (sum.properties_had_no_input()) {
-    return "nothing was checked, because no client ran an operation and no property received a "
-           "fact";
-  }
-  const bool is_silent = sum.runs_with_messages == 0 && !had_only_one_server(sum);
-  if (!is_silent || !in.is_search || in.may_be_blocked) return "";
-  // Replicated sites count as silent, although their replicas exchange heartbeats.
-  return in.takes_clients ? "no client ran an operation" : "no message was sent";
 }
 
 std::string property_input(const RuleInput& in) {
@@ -158,17 +131,7 @@ std::string property_input(const RuleInput& in) {
   return detail::missing_inputs_text(found.inputs, in.subject);
 }
 
-std::string faults(const RuleInput& in) {
-  const Evidence& sum = *in.evidence;
-  const bool injected =
-      in.has_uncounted_faults || never_counted(sum.faults).size() < sum.faults.size();
-  if (injected && !in.time_beyond_faults.empty() && !in.must_outlast_time) {
-    return "no fault outlasted " + in.time_beyond_faults;
-  }
-  if (!in.is_search || injected || !progress(in).empty()) return "";
-  return std::string("this campaign injected no fault") +
-         (in.subject == TestSubject::protocol ? " (try --faults auto)" : "");
-}
+std::string faults(const RuleInput& in) { return in.idle_fault; }
 
 // Without a continuation, the run itself is undecided if it ends before an expectation.
 std::string unjudged_expectations(const RuleInput& in) {
@@ -189,8 +152,10 @@ std::string story(const RuleInput& in) {
   const StoryEvidence& sum = in.evidence->story;
   if (sum.account) {
     if (std::string text = unexercised_requirements(*sum.account); !text.empty()) return text;
+    if (std::string text = idle_entries(*sum.account, in.demanded_entries); !text.empty())
+      return text;
   }
-  if (in.is_single_run) return unjudged_expectations(in);
+  if (in.may_be_idle) return unjudged_expectations(in);
   if (sum.runs < in.evidence->runs) return "";
   std::vector<std::string> labels;
   for (const auto& [index, check] : sum.checks) {
@@ -199,16 +164,8 @@ std::string story(const RuleInput& in) {
   if (labels.empty()) return "";
   return (labels.size() == 1 ? "the expectation of " : "the expectations of ") +
          join(labels, ", ") + " held in no run" +
-         (sum.disturbed == sum.runs ? ", and every run was disturbed" : "");
-}
-
-// The rule `story` comes first, and would name the same entries.
-std::string account(const RuleInput& in) {
-  const StoryAccount* sum = in.evidence->story.account.get();
-  if (sum == nullptr || !story(in).empty()) return "";
-  const std::string gaps = account_remark(*sum);
-  const std::string excused = in.has_continuation || in.is_single_run ? excused_remark(*sum) : "";
-  return gaps + (gaps.empty() || excused.empty() ? "" : "; ") + excused;
+         (sum.disturbed == sum.runs ? ", and every run was disturbed; try fewer faults, or `fuzz`"
+                                    : "");
 }
 
 using Id = VerdictRule;
@@ -251,10 +208,9 @@ constexpr RuleRow kRules[] = {
     {Id::input, undecided, At::campaign, protocol, Lack::results, missing_input, engine_0_11},
     {Id::time_scales, undecided, At::campaign, protocol, Lack::nothing, time_scales},
     {Id::property_input, undecided, At::campaign, all, Lack::results, property_input},
-    {Id::activity, passed, At::campaign, all, Lack::nothing, little_activity},
-    {Id::faults, passed, At::campaign, all, Lack::nothing, faults},
+    {Id::faults, undecided, At::campaign, all, Lack::results, faults},
     {Id::story, undecided, At::campaign, all, Lack::results, story},
-    {Id::account, passed, At::campaign, all, Lack::nothing, account},
+    {Id::scenario, undecided, At::reported, all, Lack::results},
 };
 
 bool applies(const RuleRow& row, const RuleInput& in) {

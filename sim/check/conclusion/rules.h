@@ -38,9 +38,14 @@ struct RuleInput {
   bool is_single_run = false;         // not a series, even of one seed
   // The entries of Evidence::operations that stand for all the work of a group.
   std::vector<std::string> group_work{};
-  bool story_has_checks = false, story_only_waits = false;
-  std::string time_beyond_faults{};  // a setting that no fault can outlast
-  bool must_outlast_time = false;    // the default swarm would have, but for the cost
+  // A single run that may be blocked, or leave an entry idle: it is saved, or was staged by hand,
+  // or is one seed of a swarm, whose other seeds make up for it.
+  bool may_be_idle = false;
+  bool story_has_checks = false;
+  std::vector<uint32_t> demanded_entries{};  // of the story; some run must exercise each
+  std::string idle_fault{};                  // which named fault acted in no run, and why
+  // A setting that the default swarm's faults would have outlasted, but for the cost.
+  std::string time_beyond_faults{};
   bool has_continuation = false;
   bool needs_inputs = false;  // each of the user's properties must have had something to check
 };

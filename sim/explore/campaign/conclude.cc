@@ -78,7 +78,7 @@ Conclusion conclude_all(std::span<const ScenarioOutcome> outcomes, bool interrup
   // The rules that demand enough evidence would object to runs that were merely cut short.
   if (interrupted && runs > 0 && text.empty() && out.status() == api::Status::undecided)
     text = "; " + all + " without a violation";
-  text += out.remarks();
+  text += out.uncounted_reasons();
   text = text.empty() ? out.summary : text.substr(2);
   if (outcomes.size() == 1) text = with_failed_start(outcomes.front(), text);
   if (interrupted) out.add({VerdictRule::completion, "interrupted after " + all});
@@ -123,12 +123,12 @@ Conclusion conclude(const Scenario& scenario, const RunSummary& run) {
   tally.add(run);
   const ScenarioOutcome outcome = tally.finish();
   Conclusion out = conclude(outcome);
-  if (!out.passed() && !out.remarks().empty()) return out;  // a rule about the campaign objects
+  if (!out.passed() && out.first_of_a_run() == nullptr) return out;  // a rule of campaigns objects
   const std::string otherwise = run.verdict == Verdict::undecided
                                     ? run.undecided.substr(0, run.undecided.find('\n'))
                                     : "no property is violated";
   const std::string verdict = verdict_text(scenario.expect, run.verdict, run.violations, otherwise);
-  out.summary = with_failed_start(outcome, verdict) + out.remarks();
+  out.summary = with_failed_start(outcome, verdict) + out.uncounted_reasons();
   return out;
 }
 

@@ -7,6 +7,7 @@
 #include "sim/disk/disk_effect.h"
 #include "sim/fault/fault_table.h"
 #include "sim/run/export/event_text.h"
+#include "sim/scenario/in_vain.h"
 #include "sim/scenario/lone_command.h"
 #include "sim/story/story.h"
 
@@ -14,11 +15,12 @@ namespace ordain {
 namespace fault_account {
 namespace {
 
-// The circumstances. Runs that an earlier release has saved lack even the first two.
-constexpr const char *kObserved = "/observed", *kUndisturbed = "/undisturbed";
+// The circumstances. Runs that an earlier release has saved lack even the first.
+constexpr const char *kObserved = "/observed", *kSampled = "/sampled";
 constexpr const char *kSingleServer = "/single server", *kLimited = "/max_down";
-constexpr const char* kViolated = "/violated";
 constexpr const char* kCommand = "/command";
+// These prefixes precede the word of a kind, a written fault, and that fault with its reason.
+constexpr const char *kNamed = "/named ", *kActed = "/acted ", *kIdle = "/idle ";
 
 bool took_effect(const StruckFault& fault, const FaultRow& row) {
   const bool found_no_node =
@@ -58,12 +60,15 @@ std::string reason_for_lack(NemesisKind kind, const Evidence& runs) {
   return "no server was ready for it before the faults ended";
 }
 
-std::string unmet_reason(const FaultSelection& named, NemesisKind kind, const Evidence& runs) {
-  const bool is_certain = named.is_exact() && !named.has(NemesisKind::automatic);
-  return (is_certain ? "" : "the seed did not sample it, or ") + reason_for_lack(kind, runs) +
-         (runs.fault_kinds.contains(kViolated) && !runs.fault_kinds.contains(kCommand)
-              ? ", or a violation ended the run first"
-              : "");
+std::string unmet_reason(NemesisKind kind, const Evidence& runs) {
+  if (!runs.fault_kinds.contains(kObserved)) return "no run was disturbed";
+  return (runs.fault_kinds.contains(kSampled) ? "no seed sampled it, or " : "") +
+         reason_for_lack(kind, runs);
+}
+
+std::string no_effect(const Evidence& runs) {
+  return runs.runs == 1 ? " had no effect in this run: "
+                        : " had no effect in " + count(runs.runs, "run") + ": ";
 }
 
 // Returns the word under which a kind is observed. A C++ protocol's `--nemesis delay` has two
@@ -72,6 +77,20 @@ constexpr const char* kLinkOrHold = "/link or hold";
 std::string observed_as(const NamedFault& row) {
   return row.kind == NemesisKind::delay && row.action != row.name ? kLinkOrHold
                                                                   : word_for_kind(row.kind);
+}
+
+std::map<std::string, uint64_t> observe_requests(const Scenario& sampled, const RunResult& result,
+                                                 bool is_aimed) {
+  std::map<std::string, uint64_t> out;
+  for (const NamedFault* row : sampled.requested.rows) out[kNamed + observed_as(*row)] = 1;
+  if (sampled.requested.are_sampled && !out.empty()) out[kSampled] = 1;
+  for (const FaultEffect& fault : written_faults(sampled, result)) {
+    const std::string label = fault.pointer + " (" + fault.kind + ")";
+    if (fault.has_acted) out[kActed + label] = 1;
+    if (!fault.why_idle.empty() && !fault.may_be_idle && !is_aimed)
+      out[kIdle + label + "\n" + fault.why_idle] = 1;
+  }
+  return out;
 }
 
 // Returns which rates of the network the scenario's author may have asked for.
@@ -108,17 +127,21 @@ std::vector<std::string> kept_by_nemesis(const FaultSelection& named, const Scen
 }  // namespace fault_account
 
 std::map<std::string, uint64_t> observe_fault_kinds(const Scenario& sampled,
-                                                    const RunResult& result) {
+                                                    const RunResult& result, bool is_aimed) {
   using namespace fault_account;
-  if (sampled.leaves_out_swarm) return {{kUndisturbed, 1}};
-  std::map<std::string, uint64_t> out{{kObserved, 1}};
+  std::map<std::string, uint64_t> out = observe_requests(sampled, result, is_aimed);
+  if (sampled.leaves_out_swarm) return out;
+  out[kObserved] = 1;
   const auto note = [&](std::string_view word, bool happened) {
     if (happened) out[std::string(word)] = 1;
   };
   const bool has_programs = sampled.nodes.subject() != TestSubject::protocol;
   for (const StruckFault& fault : result.struck) {
     const FaultRow& row = row_of(fault.action);
-    if (is_story_rule(fault.id.rule) || !took_effect(fault, row)) continue;
+    if (is_story_rule(fault.id.rule)) continue;
+    // Programs may need no message to serve their clients, and a partition tests just that.
+    note("partition", has_programs && row.kind == FaultKind::partition && fault.changed);
+    if (!took_effect(fault, row)) continue;
     note(row.kind == FaultKind::drop ? "loss" : row.text.name, true);
     note(kLinkOrHold, row.kind == FaultKind::link || row.kind == FaultKind::hold);
     if (!has_programs) continue;
@@ -144,30 +167,45 @@ std::map<std::string, uint64_t> observe_fault_kinds(const Scenario& sampled,
   note(kSingleServer, servers == 1);
   note(kLimited, !result.limited_rules.empty());
   note(kCommand, is_lone_command(sampled));
-  note(kViolated, !result.violations.empty());
   return out;
 }
 
-std::vector<std::string> unmet_fault_warnings(const FaultSelection& named, const Evidence& runs) {
+std::string idle_written_faults(const Evidence& runs) {
   using namespace fault_account;
-  // A story's campaign is meant to have some undisturbed runs.
-  const uint64_t observed = count_of_effect(runs.fault_kinds, kObserved);
-  const uint64_t all = observed > 0 ? observed : count_of_effect(runs.fault_kinds, kUndisturbed);
-  std::vector<std::string> out;
-  for (const SelectedFault& fault : named.all()) {
-    const uint64_t lacking = all - count_of_effect(runs.fault_kinds, observed_as(*fault.row));
-    if (lacking == 0 || fault.row->action.empty()) continue;
-    // A short command often ends before its first fault, and there is nothing to correct.
-    if (runs.fault_kinds.contains(kCommand) && lacking * 2 <= all) continue;
-    out.push_back(
-        named.flag() + " " + fault.word + " had no effect in " +
-        (runs.runs == 1 ? "this run" : std::to_string(lacking) + " of " + count(all, "run")) +
-        ": " +
-        (observed > 0 ? unmet_reason(named, fault.row->kind, runs)
-                      : "the seed runs the story as it is written; use another one, or --set "
-                        "disturbed=true"));
+  std::vector<std::string> labels;
+  std::string reason;
+  for (const auto& [key, times] : runs.fault_kinds) {
+    if (!key.starts_with(kIdle)) continue;
+    const size_t begin = std::string_view(kIdle).size(), end = key.find('\n');
+    const std::string label = key.substr(begin, end - begin);
+    if (runs.fault_kinds.contains(kActed + label) || is_listed(label, labels)) continue;
+    labels.push_back(label);
+    if (reason.empty()) reason = key.substr(end + 1);
   }
-  return out;
+  if (labels.empty()) return "";
+  const std::string first = labels.front() + no_effect(runs) + reason + "; correct or remove it";
+  labels.erase(labels.begin());
+  return first +
+         (labels.empty() ? "" : "; also without effect: " + shortened(join(labels, ", "), 80));
+}
+
+std::string idle_named_kinds(const Evidence& runs) {
+  using namespace fault_account;
+  std::vector<std::string> texts;
+  const auto check = [&](const std::string& observed, NemesisKind kind) {
+    if (!runs.fault_kinds.contains(kNamed + observed) || runs.fault_kinds.contains(observed))
+      return;
+    const std::string text =
+        "the fault " + word_for_kind(kind) + no_effect(runs) + unmet_reason(kind, runs);
+    if (!is_listed(text, texts)) texts.push_back(text);
+  };
+  for (size_t i = 0; i <= static_cast<size_t>(NemesisKind::thread_switch); ++i) {
+    const auto kind = static_cast<NemesisKind>(i);
+    if (kind != NemesisKind::automatic && kind != NemesisKind::none)
+      check(word_for_kind(kind), kind);
+  }
+  check(kLinkOrHold, NemesisKind::delay);
+  return texts.empty() ? "" : join(texts, "; ") + "; try more or longer runs, or other faults";
 }
 
 std::string added_faults_warning(const FaultSelection& named, const Scenario& scenario,

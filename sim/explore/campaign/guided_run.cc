@@ -218,6 +218,7 @@ Scenario with_choices(Scenario scenario, const Registry& registry, const RunSumm
   tree.set("seed", Value::string("0x" + hex64(run.seed())));
   write_choices(tree, prepared, registry, run);
   Scenario out = read_scenario(std::move(tree), scenario.source, registry);
+  out.has_chosen_faults = true;
   out.drawn = prepared.scenario.drawn;
   out.detail.sampled = prepared.scenario.detail.sampled;
   note_settings(run.settings, out);

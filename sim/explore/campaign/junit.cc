@@ -138,7 +138,6 @@ JunitSuite junit_suite(const Scenario& scenario, const Conclusion& conclusion, u
   std::vector<JunitCase> cases = property_cases(scenario, runs, probes);
   std::map<std::string, uint64_t> failed_runs;  // by case
   for (VerdictReason reason : conclusion.reasons) {
-    if (row_of(reason.rule).status == api::Status::passed) continue;
     if (command && reason.again.empty()) reason.again = command(reason.seed);
     const char* undecided_name = command ? "verdict" : "undecided";
     JunitCase failed = failed_case(reason, undecided_name);

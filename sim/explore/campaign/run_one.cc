@@ -90,7 +90,10 @@ std::variant<RunSummary, Digest128> attempt_run(GuidedRun& guided, const RunOrde
   summary.settings = guided.settings();
   if (order.always_verifies || order.verifies_violation || summary.violations.empty())
     verify_run(guided, order, summary);
-  if (order.entry != nullptr && (summary.has_choices() || order.needs_token) &&
+  // Under a plain seed, `run` would inject the named faults (story_swarm.h).
+  const bool omits_faults =
+      guided.scenario().leaves_out_swarm && !order.scenario.requested.rows.empty();
+  if (order.entry != nullptr && (summary.has_choices() || order.needs_token || omits_faults) &&
       (failed || !summary.verified)) {
     summary.token = token_of(order, guided).text();
     if (!summary.divergence.empty()) summary.divergence += " (--seed " + summary.token + ")";

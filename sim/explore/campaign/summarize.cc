@@ -136,7 +136,7 @@ Evidence evidence_of(const Scenario& scenario, const RunResult& result, bool aim
   count_fault_rules(scenario, result, aimed, out);
   count_fault_rates(scenario, result, out);
   count_byzantine_runs(scenario, result, out);
-  out.fault_kinds = observe_fault_kinds(scenario, result);
+  out.fault_kinds = observe_fault_kinds(scenario, result, aimed);
   out.detail.inputs = result.detail.inputs;
   if (scenario.story && scenario.story->is_drawn) return out;  // no other run has its entries
   const bool continues_story = scenario.story && scenario.story->first_added > 0U;

@@ -6,6 +6,7 @@
 
 #include "sim/base/quirks/campaigns.h"
 #include "sim/base/text.h"
+#include "sim/explore/campaign/fault_account.h"
 #include "sim/explore/campaign/storms.h"
 #include "sim/explore/campaign/tally.h"
 #include "sim/explore/campaign/test_groups.h"
@@ -46,6 +47,19 @@ void share_inputs(const std::vector<CampaignScenario>& scenarios, CampaignOutcom
     if (!found->text.empty()) continue;
     each.objections.erase(found);
     each.as_expected = each.objections.empty();
+  }
+}
+
+// It is enough that a named kind of fault acts in one of the command's scenarios.
+void share_named_kinds(std::vector<ScenarioOutcome>& outcomes) {
+  Evidence all;
+  for (const ScenarioOutcome& each : outcomes) all.add(each.evidence);
+  if (!idle_named_kinds(all).empty()) return;
+  for (ScenarioOutcome& each : outcomes) {
+    const auto is_met = [idle = idle_named_kinds(each.evidence)](const VerdictReason& reason) {
+      return reason.rule == VerdictRule::faults && reason.text == idle;
+    };
+    if (std::erase_if(each.objections, is_met) > 0) each.as_expected = each.objections.empty();
   }
 }
 
@@ -94,6 +108,7 @@ bool ends_system(const ScenarioOutcome& outcome, const CampaignOptions& options)
 
 void settle_systems(const std::vector<CampaignScenario>& scenarios, CampaignOutcome& outcome) {
   share_inputs(scenarios, outcome);
+  share_named_kinds(outcome.scenarios);
   for (const SystemRange& range : system_ranges(scenarios)) {
     const auto outcomes = std::span(outcome.scenarios).subspan(range.first, range.size());
     if (range.size() > 1) settle_system(outcomes);

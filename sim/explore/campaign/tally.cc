@@ -8,8 +8,10 @@
 #include "sim/check/conclusion/account_text.h"
 #include "sim/check/sanitizer_violation.h"
 #include "sim/explore/campaign/activity.h"
+#include "sim/explore/campaign/fault_account.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/undecided_label.h"
+#include "sim/scenario/in_vain.h"
 #include "sim/scenario/lone_command.h"
 #include "sim/scenario/story/continuation.h"
 #include "sim/scenario/swarm/drawn_story.h"
@@ -22,22 +24,6 @@ namespace {
 
 Violation label_of_undecided(const RunSummary& summary) {
   return undecided_label(summary.undecided, summary.undecided_signature, summary.counts.events, {});
-}
-
-// Returns whether the scenario sets a fault for which Evidence::faults has no entry.
-bool has_uncounted_faults(const Scenario& scenario) {
-  const auto is_faulty = [](const LinkRule& rule) {
-    const LinkConfig& link = rule.config;
-    return link.loss.num > 0 || link.duplicate.num > 0 || link.corrupt.num > 0 ||
-           link.bursts.every.ns > 0;
-  };
-  const auto& [all, links] = scenario.network;
-  const DiskConfig& disk = scenario.disk;
-  const SwarmSpec& swarm = scenario.swarm;
-  return all.bursts.every.ns > 0 || std::any_of(links.begin(), links.end(), is_faulty) ||
-         disk.write_error.num > 0 || disk.sync_error.num > 0 || disk.capacity > 0 ||
-         disk.free_bytes || disk.stuck || swarm.delay || swarm.disk_latency || swarm.skew ||
-         swarm.drift_ppm || !scenario.overrides.empty();
 }
 
 // An assertion, an invariant or a sanitizer can find a real bug before the first operation. The
@@ -87,6 +73,21 @@ bool lacks_results(const RunSummary& undecided) {
 }
 
 }  // namespace
+
+bool has_uncounted_faults(const Scenario& scenario) {
+  const auto is_faulty = [](const LinkRule& rule) {
+    const LinkConfig& link = rule.config;
+    return link.loss.num > 0 || link.duplicate.num > 0 || link.corrupt.num > 0 ||
+           link.bursts.every.ns > 0;
+  };
+  const auto& [all, links] = scenario.network;
+  const DiskConfig& disk = scenario.disk;
+  const SwarmSpec& swarm = scenario.swarm;
+  return all.bursts.every.ns > 0 || std::any_of(links.begin(), links.end(), is_faulty) ||
+         disk.write_error.num > 0 || disk.sync_error.num > 0 || disk.capacity > 0 ||
+         disk.free_bytes || disk.stuck || swarm.delay || swarm.disk_latency || swarm.skew ||
+         swarm.drift_ppm || !scenario.overrides.empty();
+}
 
 bool ends_search(const RunSummary& failure) {
   if (failure.verdict != Verdict::undecided) return true;
@@ -139,16 +140,33 @@ Tally::Tally(const Scenario& scenario, Kind kind)
   input_.story_has_checks =
       scenario.story ? scenario.story->has_checks() : draws_story(scenario.tree);
   input_.has_continuation = has_continuation(scenario.tree);
-  input_.story_only_waits = scenario.story && scenario.story->only_waits();
   input_.may_be_blocked |= input_.story_has_checks;
   input_.needs_inputs =
       input_.subject == TestSubject::cluster ? scenario.repro() == nullptr : kind == Kind::search;
+  take_demands(scenario);
   if (kind != Kind::search) return;
   reach_ = scenario.reach;
-  if (const SettingTime* time = setting_beyond_faults(scenario)) {
+  const SettingTime* time = setting_beyond_faults(scenario);
+  if (time != nullptr && scenario.unexpanded && time->length < kMaxDuration &&
+      scenario.unexpanded->find("duration") == nullptr)
     input_.time_beyond_faults = time->text();
-    input_.must_outlast_time = scenario.unexpanded && time->length < kMaxDuration &&
-                               scenario.unexpanded->find("duration") == nullptr;
+}
+
+// Notes the faults and entries that must act in some run.
+void Tally::take_demands(const Scenario& scenario) {
+  input_.may_be_idle = input_.is_single_run && (is_staged(scenario) || is_sampled(scenario));
+  if (is_staged(scenario)) return;
+  mistakes_ = scenario_mistakes(scenario);
+  demands_named_kinds_ = !input_.is_single_run || !scenario.requested.are_sampled;
+  demands_written_faults_ = !input_.may_be_idle;
+  if (input_.may_be_idle || !scenario.story || scenario.story->is_drawn) return;
+  for (uint32_t i = 0; i < scenario.story->entries.size(); ++i) {
+    const StoryEntry& entry = scenario.story->entries[i];
+    const auto& fault = entry.fault.example;
+    if (entry.kind == StoryEntry::Kind::wait || (fault && may_find_nothing(fault->action)))
+      continue;
+    input_.demanded_entries.push_back(i);
+    if (entry.is_check()) demanded_checks_.push_back(i);
   }
 }
 
@@ -228,6 +246,19 @@ void Tally::check_reach() {
        count(outcome_.runs, "run") + " did not reach " + join(outcome_.unreached, ", ")});
 }
 
+void Tally::apply_campaign_rules() {
+  const Evidence& sum = outcome_.evidence;
+  input_.evidence = &sum;
+  // A story's account tells more about an entry that is idle for both.
+  const bool has_idle_entry =
+      sum.story.account && !idle_entries(*sum.story.account, input_.demanded_entries).empty();
+  if (demands_written_faults_ && !has_idle_entry) input_.idle_fault = idle_written_faults(sum);
+  if (demands_named_kinds_ && input_.idle_fault.empty()) input_.idle_fault = idle_named_kinds(sum);
+  outcome_.objections = apply_rules(input_, RuleScope::campaign, RuleScope::campaign);
+  std::erase_if(outcome_.objections,
+                [&](const VerdictReason& reason) { return excuses(kind_, reason.rule); });
+}
+
 ScenarioOutcome Tally::finish() {
   auto& failures = outcome_.failures;
   auto& objections = outcome_.objections;
@@ -254,22 +285,24 @@ ScenarioOutcome Tally::finish() {
   } else if (expect_.verdict == Verdict::pass && failures.empty() && runs > 0 &&
              outcome_.evidence.runs == runs &&
              (kind_ != Kind::shrunk || outcome_.evidence.passing_runs > 0)) {
-    input_.evidence = &outcome_.evidence;
-    objections = apply_rules(input_, RuleScope::campaign, RuleScope::campaign);
-    std::erase_if(objections, [&](const auto& reason) { return excuses(kind_, reason.rule); });
+    apply_campaign_rules();
   }
   outcome_.as_expected =
       runs > 0 && !is_missed && std::all_of(failures.begin(), failures.end(), is_expected);
   if (const StoryEvidence& story = outcome_.evidence.story;
       wants_violation && outcome_.as_expected && story.account && story.disturbed == 0) {
-    if (const std::string gaps = account_remark(*story.account); !gaps.empty())
-      objections.push_back({VerdictRule::account, gaps});
+    if (std::string idle = idle_entries(*story.account, demanded_checks_); !idle.empty())
+      objections.push_back({VerdictRule::story, std::move(idle)});
+  }
+  if (!mistakes_.empty() && runs > 0) {  // they are the cause of what these rules would say
+    std::erase_if(objections, [](const VerdictReason& reason) {
+      return reason.rule == VerdictRule::faults || reason.rule == VerdictRule::story;
+    });
+    objections.push_back({VerdictRule::scenario, mistakes_.front().text()});
   }
   require_some_test(outcome_);
   check_reach();
-  for (const VerdictReason& reason : objections) {
-    outcome_.as_expected &= row_of(reason.rule).status == api::Status::passed;
-  }
+  outcome_.as_expected &= objections.empty();
   return std::move(outcome_);
 }
 

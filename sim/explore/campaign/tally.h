@@ -9,7 +9,7 @@ namespace ordain {
 class Tally {
  public:
   // In a search, some run must end as the scenario expects, and the probes of "reach" must be hit.
-  // In a range of seeds, every run must end so. A single run may also show a blocked protocol.
+  // In a range of seeds, every run must end so. A single run may be one seed of a swarm.
   // A shrunk run ends early and keeps few operations, so it need not show progress. A schedule that
   // Ordain has guessed may test nothing, so only a violation or an exhausted limit counts.
   enum class Kind : uint8_t { search, seeds, single, shrunk, guessed };
@@ -25,6 +25,8 @@ class Tally {
 
  private:
   void add_failure(const Violation& violation, const RunSummary& summary, uint64_t count);
+  void take_demands(const Scenario& scenario);
+  void apply_campaign_rules();
   void check_reach();
 
   Kind kind_;
@@ -33,9 +35,15 @@ class Tally {
   Expectation expect_;
   std::vector<std::string> reach_;
   bool draws_settings_;
+  bool demands_written_faults_ = false, demands_named_kinds_ = false;
+  std::vector<uint32_t> demanded_checks_;  // the expectations among RuleInput::demanded_entries
+  std::vector<Problem> mistakes_;
   std::vector<NodeId> cluster_clients_;
   ScenarioOutcome outcome_;
 };
+
+// Returns whether the scenario sets a fault for which Evidence::faults has no entry.
+bool has_uncounted_faults(const Scenario& scenario);
 
 // Returns whether a run that is a failure ends --until-failure. An undecided run does so only if it
 // has exhausted its real time or memory, because more such runs would cost too much.

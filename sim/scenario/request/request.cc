@@ -160,6 +160,7 @@ Scenario resolve_request(Value tree, const std::string& source, const Registry& 
   }
   // Only the decoded groups tell which protocol a mutant belongs to.
   for (const std::string& mutant : request.mutants) out = with_named_mutant(out, mutant, registry);
+  note_requested_kinds(out, faults);
   return out;
 }
 

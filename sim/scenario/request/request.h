@@ -15,7 +15,8 @@ struct ScenarioRequest {
   std::vector<std::string> mutants{};  // full or short names
   std::vector<std::string> faults{};   // the words of `fault_option`
   FaultOption fault_option = FaultOption::faults;
-  bool unshrunk = false;  // of a shrunk repro's file, the loader takes the run as it was found
+  bool unshrunk = false;      // of a shrunk repro's file, the loader takes the run as it was found
+  bool is_for_token = false;  // a token keeps its run, even if one of its options cannot act
 
   FaultSelection selected_faults() const {
     return {faults, TestSubject::protocol, {}, fault_option};

@@ -155,6 +155,21 @@ void select_swarm_faults(Value& tree, const FaultSelection& selection) {
   swarm.set("stops", Value::string(cuts_power ? "both" : "kill"));
 }
 
+void note_requested_kinds(Scenario& scenario, const FaultSelection& selection) {
+  std::vector<std::string> words;
+  const Value* only =
+      scenario.unexpanded ? scenario.unexpanded->at_pointer("/swarm/only") : nullptr;
+  for (size_t i = 0; only != nullptr && i < only->items.size(); ++i)
+    words.push_back(only->items[i].text);
+  const FaultSelection named =
+      words.empty() ? selection
+                    : FaultSelection(words, TestSubject::protocol, {}, FaultOption::faults);
+  scenario.requested = {{}, !named.is_exact() || named.has(NemesisKind::automatic)};
+  for (const SelectedFault& fault : named.all()) {
+    if (!fault.row->action.empty()) scenario.requested.rows.push_back(fault.row);
+  }
+}
+
 void drop_unselected_liars(Scenario& scenario, const FaultSelection& selection,
                            const Registry& registry) {
   if (selection.all().empty() || selection.has(NemesisKind::automatic) || !scenario.unexpanded)

@@ -22,4 +22,7 @@ void drop_unselected_liars(Scenario& scenario, const FaultSelection& selection,
 void require_fault_effect(const Scenario& scenario, const SelectedFault& fault,
                           const Registry& registry);
 
+// Sets Scenario::requested. Without a selection, it takes that of the swarm's key "only".
+void note_requested_kinds(Scenario& scenario, const FaultSelection& selection);
+
 }  // namespace ordain

@@ -30,9 +30,11 @@ bool has_late_server(const std::vector<Target>& targets) {
   });
 }
 
+bool is_of_never(const At& pattern) { return pattern.step == "/never"; }
+
 }  // namespace
 
-bool warn_of_impossible_bounds(const At& object, bool is_unsigned, Reading& reading) {
+bool note_impossible_bounds(const At& object, bool is_unsigned, Reading& reading) {
   const Value& signs = object.value;
   std::vector<std::pair<Comparison, int128>> bounds;
   if (is_unsigned) bounds.emplace_back(Comparison::greater_equal, 0);
@@ -46,12 +48,12 @@ bool warn_of_impossible_bounds(const At& object, bool is_unsigned, Reading& read
   const bool excludes_itself =
       wanted != nullptr && unwanted != nullptr && compact_json(*wanted) == compact_json(*unwanted);
   if (!excludes_itself && admits_a_number(bounds)) return false;
-  reading.warn(object, "this condition cannot match any value", "check its comparisons");
+  reading.mistake(object, "this condition cannot match any value", "check its comparisons");
   return true;
 }
 
-bool warn_of_impossible_nodes(const At& at, const StoryPattern& pattern, bool is_expectation,
-                              Reading& reading) {
+bool note_impossible_nodes(const At& at, const StoryPattern& pattern, bool is_expectation,
+                           Reading& reading) {
   if (has_late_server(pattern.node) || has_late_server(pattern.from) || has_late_server(pattern.to))
     return false;
   std::set<NodeId> actors, peers;
@@ -64,25 +66,43 @@ bool warn_of_impossible_nodes(const At& at, const StoryPattern& pattern, bool is
   }
   const std::string doubt = "this pattern cannot match, because ";
   if (pattern.state && pattern.node.size() == 1 && pattern.node[0].kind == TargetKind::any_client) {
-    reading.warn(at, doubt + "its fields are those of a server", R"(name the client, as in "c1")");
+    reading.mistake(at, doubt + "its fields are those of a server",
+                    R"(name the client, as in "c1")");
   } else if (actors.empty() && is_down) {
-    reading.warn(at, doubt + "a crashed server has no events and no state",
-                 R"(give the crash a "name", and use that)");
+    reading.mistake(at, doubt + "a crashed server has no events and no state",
+                    R"(give the crash a "name", and use that)");
   } else if (actors.empty() || peers.empty()) {
-    reading.warn(at, doubt + "no node fits it",
-                 R"("node" is the sender under "sent", and the receiver under "received")");
+    reading.mistake(at, doubt + "no node fits it",
+                    R"("node" is the sender under "sent", and the receiver under "received")");
   } else if (pattern.trigger.message && !is_expectation && actors.size() == 1 && actors == peers) {
-    reading.warn(at, doubt + R"("when" does not see a node's messages to itself)",
-                 "wait for a fact or step");
+    reading.mistake(at, doubt + R"("when" does not see a node's messages to itself)",
+                    "wait for a fact or step");
   } else {
     return false;
   }
   return true;
 }
 
-// A node may still get a message that it ignores, so a match is not ruled out.
-void warn_of_unfit_receivers(const At& at, const StoryPattern& pattern, MessageCatalog& catalog,
-                             Reading& reading) {
+// Such a follower could only be a deposed leader, and a name says that better.
+bool note_leading_follower(const At& at, const StoryPattern& pattern, const Protocol& protocol,
+                           Reading& reading) {
+  const Value* role = at.value.at_pointer("/state/role");
+  if (role != nullptr && role->find("=") != nullptr) role = role->find("=");
+  const auto follows = [](const Target& target) {
+    return target.kind == TargetKind::follower || target.kind == TargetKind::followers;
+  };
+  if (!is_of_never(at) || role == nullptr || !protocol.role_leads(role->text) ||
+      !std::all_of(pattern.node.begin(), pattern.node.end(), follows))
+    return false;
+  reading.mistake(at, "this state contradicts its role: a server that is elected is no follower",
+                  R"(give the server a "name" in an earlier entry, and use that)");
+  return true;
+}
+
+// A node may still get a message that it ignores, so a match is not ruled out. Only a `never` would
+// pass without one.
+void note_unfit_receivers(const At& at, const StoryPattern& pattern, MessageCatalog& catalog,
+                          Reading& reading) {
   const MessageTrigger& message = *pattern.trigger.message;
   StoryPattern receivers{.to = pattern.to};
   if (message.at_receiver && pattern.to.empty()) receivers.to = pattern.node;
@@ -93,7 +113,7 @@ void warn_of_unfit_receivers(const At& at, const StoryPattern& pattern, MessageC
   for (const NodeRoles& roles : receivers.possible_roles(reading.nodes(), handlers)) {
     if (handlers.contains(roles.id) && roles.is_among(receivers.to)) return;
   }
-  reading.warn(
+  (reading.*(is_of_never(at) ? &Reading::mistake : &Reading::warn))(
       at,
       "this pattern may never match, because none of its receivers handles " + message.pattern.type,
       reading.nodes().is_server(*handlers.begin())

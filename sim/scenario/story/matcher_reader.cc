@@ -86,7 +86,7 @@ class MatcherReader {
         reading_.problem(at, "this object states nothing", "", "name a field or a comparison");
       return of_size(0);
     }
-    Matcher out{.is_impossible = warn_of_impossible_bounds(at, is_unsigned(place), reading_)};
+    Matcher out{.is_impossible = note_impossible_bounds(at, is_unsigned(place), reading_)};
     for (size_t i = 0; i < at.value.keys.size(); ++i)
       out.parts.push_back(place.field ? read_declared(at, i, place) : read_member(at, i, place));
     return out;
@@ -107,7 +107,7 @@ class MatcherReader {
   // A condition that does not fit its type may still match, as its negation does.
   enum class Fit : uint8_t { exact, doubtful, none };
 
-  // Warns if the condition does not fit the type.
+  // Notes a condition that does not fit the type. A match settles a doubt, except for a `never`.
   template <class Read>
   Fit fit(const At& at, const StateType& type, const Read& read_as) {
     Reading trial = trial_reading(reading_);
@@ -118,7 +118,8 @@ class MatcherReader {
     const Problem problem = trial.problems().front();
     const char* verdict = cannot_match ? "this condition cannot match: "
                                        : "cannot check this condition, and it may never match: ";
-    reading_.warn(at, verdict + problem.message, problem.suggestion);
+    (reading_.*(cannot_match || rules_.is_never ? &Reading::mistake : &Reading::warn))(
+        at, verdict + problem.message, problem.suggestion);
     has_warned_ = true;
     return cannot_match ? Fit::none : Fit::doubtful;
   }
@@ -151,19 +152,19 @@ class MatcherReader {
     return out;
   }
 
-  void warn_of_unchecked(const At& at) {
+  void note_unchecked(const At& at) {
     if (!rules_.is_never || at.value.is(Value::Kind::null) || std::exchange(has_warned_, true))
       return;
-    reading_.warn(at,
-                  R"(cannot check this value against its type, so "never" could pass by mistake)",
-                  "compare a single field, as run --verbose prints it");
+    reading_.mistake(
+        at, R"(cannot check this value against its type, so "never" could pass by mistake)",
+        "compare a single field, as run --verbose prints it");
   }
 
   Matcher read_literal(const At& at, Comparison sign) {
     std::string json = compact_json(at.value);
     const std::optional<int128> quantity = parse_quantity(json);
     if (sign != Comparison::equal && !quantity) return refuse_bound(at, "a whole number");
-    warn_of_unchecked(at);
+    note_unchecked(at);
     if (quantity && at.value.is(Value::Kind::string))
       json = std::to_string(static_cast<int64_t>(*quantity));
     const bool is_name =
@@ -235,7 +236,7 @@ class MatcherReader {
     if (!field.empty()) {
       // A payload can hold a message too, but only its records are declared as its contents.
       if (type.may_be(Shape::payload) && !rules_.is_state && !type.is_field_of_records(name))
-        warn_of_unchecked(at);
+        note_unchecked(at);
       return select(Match::field, name, read_field(at, {field}));
     }
     if (type.may_be(Shape::map)) {
@@ -281,9 +282,9 @@ class MatcherReader {
     const bool is_absent = !owner.may_be_signed() && !owner.empty() &&
                            !owner.may_be(Shape::opaque) && !rules_.is_state;
     if (is_absent) {
-      reading_.warn(at, "this condition cannot match: the value is not signed", "remove it");
+      reading_.mistake(at, "this condition cannot match: the value is not signed", "remove it");
     } else if (!owner.may_be_signed()) {
-      warn_of_unchecked(at);
+      note_unchecked(at);
     }
     const StateType type = is_flag ? type_of_value<bool>() : type_of_value<NodeId>();
     const bool is_open = at.value.is(Value::Kind::object) && !rules_.is_state;

@@ -148,7 +148,8 @@ void read_fact_conditions(const At& at, const FaultContext& context, StoryPatter
   check_reporters(node, type, possible, rules, trial);
   out.cannot_match = !trial.clean();
   for (const Problem& problem : trial.problems())
-    reading.warn(node, "this pattern cannot match, because " + problem.message, R"(remove "node")");
+    reading.mistake(node, "this pattern cannot match, because " + problem.message,
+                    R"(remove "node")");
 }
 
 StoryPattern read_event_pattern(const At& at, bool is_expectation, const FaultContext& context,
@@ -176,10 +177,10 @@ StoryPattern read_event_pattern(const At& at, bool is_expectation, const FaultCo
   if (context.rules().has(quirk::spellings_make_patterns_differ))
     out.spelling = spelling_of_pattern(at, reading);
   if (!reading.clean()) return out;
-  out.cannot_match |= warn_of_impossible_nodes(at, out, is_expectation, reading) ||
+  out.cannot_match |= note_impossible_nodes(at, out, is_expectation, reading) ||
                       (out.where && out.where->cannot_match());
   if (out.trigger.message && context.messages != nullptr)
-    warn_of_unfit_receivers(at, out, *context.messages, reading);
+    note_unfit_receivers(at, out, *context.messages, reading);
   return out;
 }
 
@@ -199,13 +200,13 @@ void require_several_servers(const At& at, const std::vector<Target>& targets, R
 }
 
 // In a fault's list, unlike here, each "follower" is another server.
-void warn_of_repeated_roles(const At& at, const std::vector<Target>& targets, Reading& reading) {
+void note_repeated_roles(const At& at, const std::vector<Target>& targets, Reading& reading) {
   std::set<std::tuple<TargetKind, uint16_t, std::vector<NodeId>>> roles;
   for (const Target& target : targets) {
     if (target.kind == TargetKind::nodes ||
         roles.emplace(target.kind, target.group, target.within).second)
       continue;
-    return reading.warn(
+    return reading.mistake(
         at, "one server satisfies each " + to_json(enum_name(target.kind)) + " of this list",
         R"(use "followers", "majority" or names)");
   }
@@ -250,8 +251,10 @@ StoryPattern read_expected_state(const At& at, const StoryContext& context, Read
     require_several_servers(at, out.node, reading);
   }
   if (!reading.clean()) return out;
-  warn_of_repeated_roles(at, out.node, reading);
-  out.cannot_match = warn_of_impossible_nodes(at, out, true, reading) || out.state->cannot_match();
+  note_repeated_roles(at, out.node, reading);
+  const Protocol& protocol = *context.registry.find(context.scenario.group().protocol);
+  out.cannot_match = note_impossible_nodes(at, out, true, reading) ||
+                     note_leading_follower(at, out, protocol, reading) || out.state->cannot_match();
   return out;
 }
 

@@ -54,10 +54,10 @@ class StoryRuleReader {
                   "choose another name");
   }
 
-  void warn_of_sampled_roles(const At& never, const ServerRefs& pattern) {
+  void note_sampled_roles(const At& never, const ServerRefs& pattern) {
     for (const ServerRef& ref : pattern.refs) {
       if (ref.entry || selection_of(ref.role.kind) != Selects::sample) continue;
-      return reading_.warn(
+      return reading_.mistake(
           never, to_json(ref.text) + R"( is one random choice here, so "never" allows the others)",
           R"(use a name, or a condition such as {"!=": "leader"})");
     }
@@ -181,7 +181,7 @@ class StoryRuleReader {
     const char* key = entry.kind == Kind::never ? "never" : "expect";
     const At pattern{*at.value.find(key), &at, pointer_step(key)};
     entry.pattern = read_late_pattern(pattern, index, read_story_expectation);
-    if (entry.kind == Kind::never) warn_of_sampled_roles(pattern, entry.pattern);
+    if (entry.kind == Kind::never) note_sampled_roles(pattern, entry.pattern);
     const Value* since = at.value.find("since");
     if (since != nullptr) {
       cause = entry_named(events_.value, index, since->text);
@@ -281,6 +281,7 @@ void read_story_rules(const At& events, const FaultContext& context, const Regis
     warn_of_early_entries(events, story, protocol, plan, reading);
   }
   story.warnings = reading.warnings();
+  story.mistakes = reading.mistakes();
   story.has_disk_budget = scenario.tree.at_pointer("/disk/budget") != nullptr;
   if (!has_only_faults && scenario.tree.find("liveness") == nullptr) scenario.liveness.on = false;
   if (scenario.tree.find("duration") == nullptr) {

@@ -121,6 +121,12 @@ void decide_disturbance(Scenario& sample, const Scenario& scenario, const Regist
   make_workload(sample, registry);
 }
 
+void disturb_every_seed(Scenario& scenario, const Registry& registry) {
+  if (scenario.requested.rows.empty() || !can_be_workload(scenario)) return;
+  scenario.tree.set("disturbed", Value::boolean(true));
+  make_workload(scenario, registry);
+}
+
 void confine_default_limits(Value& expanded, const Value& written) {
   Value limits = Value::object();
   for (const char* pointer : {"/max_down", "/disk/budget", "/duration", "/liveness"}) {

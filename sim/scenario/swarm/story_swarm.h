@@ -19,6 +19,10 @@ void make_workload(Scenario& scenario, const Registry& registry);
 // kinds of run. Doing that again changes nothing.
 void decide_disturbance(Scenario& sample, const Scenario& scenario, const Registry& registry);
 
+// Gives every seed the kinds of fault that were named. Only a search adds undisturbed runs to
+// those.
+void disturb_every_seed(Scenario& scenario, const Registry& registry);
+
 // Moves the limits that the default swarm has added to `written` into a range of that swarm, so
 // that a run without the swarm lacks them too.
 void confine_default_limits(Value& expanded, const Value& written);

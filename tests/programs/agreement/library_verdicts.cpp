@@ -13,7 +13,7 @@ namespace {
 void print_rules() {
   constexpr const char* kSubjects[] = {"", "protocols", "`--bin`", "", "`--cluster`",
                                        "", "programs",  "all"};
-  for (int i = 0; i <= static_cast<int>(VerdictRule::account); ++i) {
+  for (int i = 0; i <= static_cast<int>(VerdictRule::scenario); ++i) {
     const RuleRow& row = row_of(static_cast<VerdictRule>(i));
     SIM_ASSERT(static_cast<int>(row.rule) == i);
     std::printf("| `%s`%s | %d | %s |\n", std::string(enum_name(row.rule)).c_str(),

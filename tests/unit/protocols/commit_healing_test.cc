@@ -248,8 +248,8 @@ TEST(CommitAfterHealing, ASiteThatLostItsDiskIsExcused) {
 
 size_t group_warnings(const std::string& protocol, const std::string& group,
                       const std::string& more = "") {
-  return in_vain(scenario_with(R"("protocol": ")" + protocol + R"(", "groups": {")" + group +
-                               R"(": {"count": 3, "nodes": 3)" + more + "}}"))
+  return scenario_warnings(scenario_with(R"("protocol": ")" + protocol + R"(", "groups": {")" +
+                                         group + R"(": {"count": 3, "nodes": 3)" + more + "}}"))
       .size();
 }
 

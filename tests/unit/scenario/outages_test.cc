@@ -51,11 +51,10 @@ std::string errors(const std::string& members) {
 
 std::string warnings(const std::string& members) {
   const Scenario scenario = raft(members);
-  EXPECT_TRUE(may_be_in_vain(scenario));
   const RunResult result = traced(scenario);
   Heeded heeded;
   for (const TraceEvent& event : result.trace) heeded.take(event);
-  return text_of(in_vain(scenario, result, heeded));
+  return text_of(run_warnings(scenario, result, heeded, false));
 }
 
 std::string timeline(const std::string& faults) {

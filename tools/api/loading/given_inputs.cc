@@ -5,6 +5,7 @@
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/scenario/in_vain.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/key_advice.h"
 #include "sim/scenario/request/setting_names.h"
@@ -207,6 +208,7 @@ Scenario GivenInputs::load_file(const std::string& path, const ScenarioRequest& 
   for (const ScenarioCandidate& candidate :
        scenario_candidates(registry_, path, expanded, options_)) {
     const std::string &text = candidate.text, &warning = candidate.warning;
+    std::optional<Scenario> loaded;
     try {
       Scenario out = load_candidate(candidate, expanded);
       if (!warning.empty()) report_warning(warning);
@@ -215,13 +217,20 @@ Scenario GivenInputs::load_file(const std::string& path, const ScenarioRequest& 
         warn_of_plain_scenario(path, out, expanded, registry_,
                                trial_of({swarm, "", {{"/reach", "[]"}}}), trial_of(candidate));
       }
-      warn_of_unmet_settings(out, request, registry_);
-      return out;
+      loaded.emplace(std::move(out));
     } catch (const InputError&) {
       // A generated scenario has no keys of its own that could obscure the option's error.
       if (!error || !text.empty())
         (warning.empty() ? error : error_of_substitute) = std::current_exception();
     }
+    if (!loaded) continue;
+    if (request.is_for_token) return std::move(*loaded);
+    refuse_unmet_settings(*loaded, request, registry_);
+    // A file's own mistakes leave it undecided instead, so that an older file still opens.
+    if (!request.settings.empty() && !scenario_mistakes(*loaded).empty() &&
+        (!trial_of(candidate)({}) || scenario_mistakes(load_candidate(candidate, {})).empty()))
+      refuse_mistakes(*loaded);
+    return std::move(*loaded);
   }
   std::rethrow_exception(error ? error : error_of_substitute);
 } catch (const InputError& error) {

@@ -1,6 +1,7 @@
 #include "tools/api/loading/unmet_settings.h"
 
 #include <algorithm>
+#include <array>
 #include <span>
 
 #include "sim/base/strings.h"
@@ -8,6 +9,7 @@
 #include "sim/scenario/request/setting_names.h"
 #include "sim/scenario/swarm/pinned_settings.h"
 #include "tools/api/loading/scenario_candidates.h"
+#include "tools/files/typed_command.h"
 #include "tools/files/warnings.h"
 
 namespace ordain {
@@ -15,16 +17,13 @@ namespace {
 
 bool is_swept(const TreeSetting& setting) { return setting.option == "--sweep"; }
 
-// No change of the command would keep a value that a sweep sets.
-void warn_with_change(const std::string& text, bool is_of_sweep, const CommandChange& change) {
-  report_warnings({{text, is_of_sweep ? std::nullopt : std::optional(change)}});
+std::string typed_setting(const TreeSetting& setting) {
+  return setting.option + " " + shortened(setting.text(), 60);
 }
 
-// A sweep's text has no value, so that its points share one warning.
-std::string typed_setting(const TreeSetting& setting) {
-  const std::string text = setting.text();
-  return setting.option + " " +
-         shortened(is_swept(setting) ? text.substr(0, text.find('=')) : text, 60);
+[[noreturn]] void refuse_setting(const TreeSetting& setting, const std::string& message,
+                                 const std::string& remedy) {
+  throw InputError(typed_setting(setting), Problem{"", message, "", remedy});
 }
 
 bool has_key_within(const Value* tree, const std::string& key) {
@@ -34,142 +33,102 @@ bool has_key_within(const Value* tree, const std::string& key) {
                       [&](const Value& item) { return has_key_within(&item, key); }));
 }
 
-void warn_if_sampled(const Scenario& scenario, const TreeSetting& setting) {
+void refuse_if_sampled(const Scenario& scenario, const TreeSetting& setting) {
   const Value* swarm = (scenario.unexpanded ? *scenario.unexpanded : scenario.tree).find("swarm");
   if (swarm == nullptr) return;
   if (Value pinned = *swarm; !pin_setting(pinned, setting.pointer)) return;
-  const std::string name = join(pointer_steps(setting.pointer), ".");
-  warn_with_change("the swarm replaces " + setting.pointer + " in some runs, unless you write " +
-                       name + "=VALUE",
-                   is_swept(setting),
-                   {"to keep your value",
-                    {{setting.option, setting.text()}},
-                    {{"--set", name + "=" + setting.value.value_or("")}}});
+  refuse_setting(
+      setting, "the swarm would replace this value in some runs",
+      "to keep it, write " + setting.option + " " +
+          shell_word(shortened(
+              join(pointer_steps(setting.pointer), ".") + "=" + setting.value.value_or(""), 60)));
 }
 
-// A repeated option is meant to override its earlier value, and gets no warning.
-void warn_if_replaced(const TreeSetting& setting, std::span<const TreeSetting> later) {
+// A repeated option is meant to override its earlier value.
+void refuse_if_replaced(const TreeSetting& setting, std::span<const TreeSetting> later) {
   for (const TreeSetting& other : later) {
     const bool is_around = !is_swept(other) && setting.pointer.starts_with(other.pointer + "/");
     if (!is_around && (other.pointer != setting.pointer || other.option == setting.option))
       continue;
     if (!setting.is_named() && !other.is_named()) continue;  // edits of the file, in their order
-    warn_with_change(typed_setting(setting) + " is ignored with " + typed_setting(other),
-                     is_swept(other), {"to keep your value", {{other.option, other.text()}}});
+    refuse_setting(setting, typed_setting(other) + " would replace this value",
+                   "leave out one of them");
   }
 }
 
-// Further losses do not contradict a rate of loss, unless it is 0.
-bool has_link_faults(const Scenario& scenario, const std::string& key) {
-  if (key != "delay" && (key != "loss" || scenario.network.all.loss.num > 0)) return false;
-  const Value* rules = scenario.tree.at_pointer("/swarm/faults");
-  return rules != nullptr &&
-         std::any_of(rules->items.begin(), rules->items.end(),
-                     [&](const Value& rule) { return has_key_within(rule.find("link"), key); });
+std::string for_the_others(const TreeSetting& setting) {
+  return ", or write " + setting.pointer + "=VALUE for the others alone";
 }
 
-// All settings of the network share one warning, and one command.
-void warn_if_links_differ(const Scenario& scenario, const SettingList& settings,
-                          bool has_own_faults) {
-  const Value& tree = scenario.tree;
+void refuse_if_links_differ(const Value& tree, const TreeSetting& setting) {
   const Value* links = tree.at_pointer("/network/links");
-  const bool has_own_links = links != nullptr && links->place.line == 0;  // from an option
-  std::vector<std::string> options, causes;
-  bool by_rules = false, by_swarm = false;
-  std::optional<std::string> delay;  // if the regions override it
-  for (const TreeSetting& setting : settings) {
-    const std::string key = pointer_steps(setting.pointer).back();
-    const bool is_sampled = has_key_within(tree.at_pointer("/swarm/config/~1network~1links"), key);
-    const bool rules =
-        (!has_own_links && has_key_within(links, key)) || (has_own_faults && is_sampled);
-    const bool swarm = !has_own_faults && (is_sampled || has_link_faults(scenario, key));
-    const bool regions =
-        key == "delay" && !has_own_links && has_key_within(tree.find("regions"), "latency");
-    if (rules || swarm || regions) options.push_back(typed_setting(setting));
-    if (regions) delay = setting.value;
-    by_rules |= rules;
-    by_swarm |= swarm;
+  if (links != nullptr && links->place.line == 0) return;  // an option has set them
+  const std::string key = pointer_steps(setting.pointer).back();
+  if (has_key_within(links, key)) {
+    refuse_setting(setting, "the rules in network.links override this on some links",
+                   "add --set 'network.links=[]'" + for_the_others(setting));
   }
-  CommandChange change{"to prevent that"};
-  if (by_rules) {
-    causes.emplace_back("the rules in network.links");
-    change.added = {{"--set", "network.links=[]"}};
+  if (key == "delay" && has_key_within(tree.find("regions"), "latency")) {
+    refuse_setting(setting, "the latencies of the regions override this on some links",
+                   R"(write --set 'network.links=[{"delay": VALUE}]')" + for_the_others(setting));
   }
-  if (delay) {
-    causes.emplace_back("the latencies of the regions");
-    change.added = {{"--set", "network.links=[{}]"}, {"--set", "network.links.0.delay=" + *delay}};
-  }
-  if (by_swarm) {
-    causes.emplace_back("random faults");
-    change.dropped = {{"--faults"}, {"--nemesis"}};
-    change.added.push_back({"--faults", "none"});
-  }
-  if (causes.empty()) return;
-  warn_with_change(
-      join(options, " and ") + " may be overridden on some links by " + join(causes, " and "),
-      std::any_of(settings.begin(), settings.end(), is_swept), change);
 }
 
-void warn_if_ring_is_listed(const Scenario& scenario, const TreeSetting& size) {
+void refuse_if_ring_is_listed(const Scenario& scenario, const TreeSetting& size) {
   const Value* members = scenario.tree.at_pointer("/config/members");
   if (!lists_ring_members(scenario.protocol) || members == nullptr ||
       !members->is(Value::Kind::array) || members->place.line == 0)
     return;
-  report_warning(typed_setting(size) +
-                 R"( does not change the ring, because the scenario lists its "members")");
+  refuse_setting(size, R"(this does not change the ring, because the scenario lists its "members")",
+                 "set members too");
 }
 
-void warn_if_servers_differ(const Scenario& scenario, const TreeSetting& setting) {
-  const Value* servers = scenario.tree.find("servers");
+void refuse_if_servers_differ(const Value& tree, const TreeSetting& setting) {
+  const Value* servers = tree.find("servers");
   const std::string key = setting.pointer.substr(std::string_view("/config").size());
-  std::vector<std::string> names;
-  CommandChange change{"for all servers"};
   for (size_t i = 0; servers != nullptr && i < servers->keys.size(); ++i) {
     const Value* own = servers->items[i].at_pointer(key);
     if (own == nullptr || own->place.line == 0) continue;
-    names.push_back(servers->keys[i].name);
-    change.added.push_back({"--set", "/servers" + pointer_step(names.back()) + key + "=" +
-                                         setting.value.value_or("")});
+    const std::string& name = servers->keys[i].name;
+    refuse_setting(setting, R"("servers" overrides this for )" + name,
+                   "set /servers" + pointer_step(name) + key + " too" + for_the_others(setting));
   }
-  if (names.empty()) return;
-  warn_with_change(
-      typed_setting(setting) + " is overridden by \"servers\" for " + join(names, ", "),
-      is_swept(setting), change);
+}
+
+void refuse_faults_of_links(const Scenario& scenario, const FaultSelection& named) {
+  Value ranges = scenario.tree.find("swarm") != nullptr ? *scenario.tree.find("swarm") : Value();
+  if (scenario.nodes.servers().size() > 1 || pin_setting(ranges, "/nodes")) return;
+  for (const SelectedFault& fault : named.all()) {
+    if (!is_listed(fault.row->kind,
+                   std::array{NemesisKind::partition, NemesisKind::hold, NemesisKind::link}))
+      continue;
+    throw InputError(named.flag() + " " + fault.word,
+                     Problem{"", "this fault needs two servers, and there is only one", "",
+                             "choose another fault, or raise --nodes"});
+  }
 }
 
 }  // namespace
 
-void warn_of_unmet_settings(const Scenario& scenario, const ScenarioRequest& request,
-                            const Registry& registry) {
+void refuse_unmet_settings(const Scenario& scenario, const ScenarioRequest& request,
+                           const Registry& registry) {
+  refuse_faults_of_links(scenario, request.selected_faults());
   const SettingList settings = resolve_setting_names(request.settings, scenario.tree, registry);
-  SettingList of_network;
   for (size_t i = 0; i < settings.size(); ++i) {
     const TreeSetting& setting = settings[i];
     const std::vector<std::string> steps = pointer_steps(setting.pointer);
-    warn_if_replaced(setting, std::span(settings).subspan(i + 1));
-    if (!setting.is_named()) warn_if_sampled(scenario, setting);
-    if (!setting.is_named() && !is_swept(setting)) continue;  // it only edits the file
-    if (steps.size() == 2 && steps[0] == "network") of_network.push_back(setting);
-    if (setting.is_within("nodes")) warn_if_ring_is_listed(scenario, setting);
-    if (steps.size() > 1 && steps[0] == "config") warn_if_servers_differ(scenario, setting);
-    if (setting.is_named() && setting.is_within("clients") && scenario.groups.size() == 1 &&
+    refuse_if_replaced(setting, std::span(settings).subspan(i + 1));
+    if (!setting.is_named()) {  // it only edits the file
+      refuse_if_sampled(scenario, setting);
+      continue;
+    }
+    if (steps.size() == 2 && steps[0] == "network") refuse_if_links_differ(scenario.tree, setting);
+    if (setting.is_within("nodes")) refuse_if_ring_is_listed(scenario, setting);
+    if (steps.size() > 1 && steps[0] == "config") refuse_if_servers_differ(scenario.tree, setting);
+    if (setting.is_within("clients") && scenario.groups.size() == 1 &&
         scenario.group().plan.workload.empty())
-      report_warning(typed_setting(setting) + " is ignored, because " + scenario.protocol +
-                     " takes no clients");
+      refuse_setting(setting, scenario.protocol + " takes no clients", "remove it");
   }
-  warn_if_links_differ(scenario, of_network,
-                       !request.faults.empty() && !is_listed("auto", request.faults));
-}
-
-Warnings idle_network_warnings(const Scenario& scenario, const ScenarioRequest& request,
-                               const Registry& registry) {
-  Warnings out;
-  for (const TreeSetting& setting :
-       resolve_setting_names(request.settings, scenario.tree, registry)) {
-    if (setting.is_within("network"))
-      out.push_back({typed_setting(setting) + " had no effect in this run: no message was sent"});
-  }
-  return out;
 }
 
 void warn_of_plain_scenario(const std::string& word, const Scenario& plain,

@@ -1,4 +1,4 @@
-// Warns of a command's settings that the scenario overrides or ignores, or that replace it.
+// Refuses a command's options that the scenario would override or ignore.
 #pragma once
 
 #include <functional>
@@ -12,12 +12,9 @@ namespace ordain {
 // Returns whether a scenario loads with the request.
 using RequestTrial = std::function<bool(const ScenarioRequest&)>;
 
-// `scenario` was loaded with `request`.
-void warn_of_unmet_settings(const Scenario& scenario, const ScenarioRequest& request,
-                            const Registry& registry);
-// Call this after a run without messages.
-Warnings idle_network_warnings(const Scenario& scenario, const ScenarioRequest& request,
-                               const Registry& registry);
+// Throws InputError. `scenario` was loaded with `request`.
+void refuse_unmet_settings(const Scenario& scenario, const ScenarioRequest& request,
+                           const Registry& registry);
 
 // The settings have replaced the main swarm of the system `word` by the generated `plain`.
 void warn_of_plain_scenario(const std::string& word, const Scenario& plain,

@@ -92,9 +92,16 @@ void require_commas_in_faults(const std::vector<std::string>& words) {
 }
 
 Warnings fault_warnings(const Registry& registry, const FaultSelection& named,
-                        const Scenario& scenario, const Evidence& runs, bool is_one_of_several) {
+                        const Scenario& scenario, const Conclusion& conclusion,
+                        bool is_one_of_several) {
+  const Evidence& runs = conclusion.evidence;
   Warnings out = intolerance_warnings(registry, named, scenario);
-  std::vector<std::string> lines = unmet_fault_warnings(named, runs);
+  std::vector<std::string> lines;
+  // Only a single seed passes without a kind that it should have sampled.
+  if (std::string idle = idle_named_kinds(runs); !idle.empty() && conclusion.passed() &&
+                                                 !is_one_of_several &&
+                                                 scenario.expect.verdict == Verdict::pass)
+    lines.push_back(std::move(idle));
   if (std::string added = added_faults_warning(named, scenario, runs); !added.empty())
     lines.push_back(std::move(added));
   for (const std::string& line : lines)

@@ -24,7 +24,7 @@ Warnings intolerance_warnings(const Registry& registry, const FaultSelection& na
 
 // `scenario` is as it was loaded, before any sampling.
 Warnings fault_warnings(const Registry& registry, const FaultSelection& named,
-                        const Scenario& scenario, const Evidence& runs,
+                        const Scenario& scenario, const Conclusion& conclusion,
                         bool is_one_of_several = false);
 
 }  // namespace ordain::cli

@@ -40,20 +40,14 @@ constexpr IdleOptions kIdleOptions[] = {
 constexpr const char* kCheckingOptions =
     "--verify --strict --expect-pass --set --nodes --loss --delay --duration --mutant";
 
-// A campaign never starts from the scenario's seed.
-Warnings idle_seed_settings(const Command& command) {
-  const bool has_seed =
-      command.line.subcommand == "fuzz" || command.has("--seed") || command.has("--seeds");
-  if (!has_seed || !command.has("--set")) return {};
-  Warnings out;
+void refuse_seed_setting(const Command& command) {
+  if (command.line.subcommand != "fuzz" || !command.has("--set")) return;
   for (const std::string& text : command.given.at("--set")) {
     if (!text.starts_with("seed=") && !text.starts_with("/seed=")) continue;
-    out.push_back({"--set " + text + " is ignored, because the command chooses the seed",
-                   CommandChange{"for that seed",
-                                 {{"--set", text}, {"--seed"}, {"--seeds"}},
-                                 {{"--seed", text.substr(text.find('=') + 1)}}}});
+    throw InputError("--set " + text,
+                     Problem{"", "a campaign does not start from the scenario's seed", "",
+                             "write --seed " + text.substr(text.find('=') + 1)});
   }
-  return out;
 }
 
 }  // namespace
@@ -71,7 +65,8 @@ Warnings ignored_options(const Command& command, const char* options, const std:
 }
 
 Warnings idle_options(const Command& command) {
-  Warnings out = idle_seed_settings(command);
+  refuse_seed_setting(command);
+  Warnings out;
   const auto is_given = [&](const std::string& name) { return command.has(name); };
   const bool is_csv = command.output.format == "csv";  // a CSV table is a sweep over no key
   for (const IdleOptions& row : kIdleOptions) {

@@ -80,7 +80,7 @@ void write_story(JsonWriter& out, const RunReport& report) {
   };
   write_notes("excused", StoryNote::Kind::excused);
   write_notes("skipped", StoryNote::Kind::missed);
-  write_notes("ignored_events", StoryNote::Kind::ignored_event);  // the text has them as warnings
+  write_notes("ignored_events", StoryNote::Kind::ignored_event);
   out.end_object();
 }
 

@@ -170,7 +170,7 @@ Report TestJob::many_runs() {
   set_commands(outcome);
   display_.finish();
   const ScenarioOutcome& tally = outcome.campaign.scenarios.front();
-  warn_of_named_faults(tally.evidence);
+  warn_of_named_faults(conclude(tally));
   std::optional<SeedReport> shown;
   if (outcome.failures.empty() && outcome.conclusion.passed()) shown = first.report;
   if (shown) results_->take_files_of(first.folder);

@@ -8,6 +8,7 @@
 #include "sim/base/error.h"
 #include "sim/base/strings.h"
 #include "sim/explore/campaign/seed_token.h"
+#include "sim/scenario/in_vain.h"
 #include "sim/scenario/lone_command.h"
 #include "tools/api/run_steps.h"
 #include "tools/api/with_seed.h"
@@ -135,7 +136,7 @@ void TestJob::settle_scenario() {
   } else if (cluster) {
     isolate_failed_start();
   }
-  if (!command.settings.empty()) printer.warn(warnings_about(scenario_, api::warnings(scenario_)));
+  if (!is_seed_token(command.seed.text)) refuse_mistakes(scenario_);
   if (is_seed_token(command.seed.text)) {
     scenario_ = api::with_seed(registry, scenario_, command.seed.text, display_.control());
   }
@@ -187,10 +188,10 @@ report::TestScope TestJob::scope_of(const Evidence& evidence) const {
   return {std::move(untried), software_summary(cluster)};
 }
 
-void TestJob::warn_of_named_faults(const Evidence& evidence) const {
+void TestJob::warn_of_named_faults(const Conclusion& conclusion) const {
   const programs::ClusterDefaults* file = cluster ? &*cluster : nullptr;
   printer.warn(fault_warnings(registry, programs::selected_faults(command.flags, file), scenario_,
-                              evidence));
+                              conclusion));
 }
 
 void TestJob::warn_of(const std::vector<std::string>& texts) const {

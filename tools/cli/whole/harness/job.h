@@ -53,7 +53,7 @@ class TestJob : public JobOf<TestCommand> {
   std::vector<std::string> warnings_of(const programs::TestRun& test) const;
   api::TestRuns test_runs(const std::vector<programs::NodeStack>& known_stacks = {});
   void warn_of(const std::vector<std::string>& texts) const;
-  void warn_of_named_faults(const Evidence& evidence) const;
+  void warn_of_named_faults(const Conclusion& conclusion) const;
   void set_deadline(const std::string& verdict);
   Report deliver(Report report, const std::string& json);
   Report report_errors(int status);

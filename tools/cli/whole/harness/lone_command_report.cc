@@ -127,14 +127,12 @@ bool fails_always(const ScenarioOutcome& outcome) {
 std::string LoneCommandReport::summary_of(const FuzzReport& report) const {
   const ScenarioOutcome& outcome = report.outcome.scenarios.front();
   const uint64_t failed = runs_that_ended(outcome, Verdict::violation);
-  // The usual remark that no fault was injected would read like a warning.
-  if (report.conclusion.passed()) return std::to_string(outcome.runs) + " passed, 0 failed";
   if (failed == 0 || !outcome.nondeterministic.empty()) return report.conclusion.summary;
   const uint64_t undecided = runs_that_ended(outcome, Verdict::undecided);
   return (report.outcome.interrupted ? "partial results: " : "") + std::to_string(failed) + " of " +
          count(outcome.runs, "run") + " failed (" + percentage_of_runs(failed, outcome.runs) + ")" +
          (undecided == 0 ? "" : "; " + std::to_string(undecided) + " undecided") +
-         report.conclusion.remarks();
+         report.conclusion.uncounted_reasons();
 }
 
 // Adds those of the user's flags that are neither seeds nor faults.

@@ -45,7 +45,7 @@ export interface Opened {
   declared_invariants?: Record<string, string>; // likewise, each with its description
   counterexample?: Counterexample; // of a shrunk repro's first violation
   account?: EntryAccount[]; // of the scenario's own story
-  account_remark?: string; // names the entries that were not exercised
+  account_gaps?: string; // names the entries that were not exercised
   warnings: string[]; // settings that did nothing
   recording?: { // present if the page plays a recording and cannot simulate (recorded_core.ts)
     custom: boolean; // a protocol of the run is not a bundled one

@@ -27,7 +27,7 @@
   {#if !violation}
     {#if headline}<p>{prose(sentence(headline.reason))}</p>{/if}
     {#if now.cancelled_checks?.length}<p>After your changes, this does not cover the scenario’s {now.cancelled_checks.join(' or ')}.</p>{/if}
-    {#if opened.account_remark && !explorer.focus.run!.growth}<p>{prose(`In the story, ${opened.account_remark}`)}</p>{/if}
+    {#if opened.account_gaps && !explorer.focus.run!.growth}<p>{prose(`In the story, ${opened.account_gaps}`)}</p>{/if}
     {#if undecided}<p>{prose(sentence(undecided))}</p>{/if}
     {#each explorer.editor.opening ? [] : opened.mutants as {name, about} (name)}<p><b>Bug:</b> {prose(about)}</p>{/each}
   {/if}
