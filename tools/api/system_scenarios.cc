@@ -21,6 +21,7 @@
 #include "tools/api/requests.h"
 #include "tools/files/command_line.h"
 #include "tools/files/path_claims.h"
+#include "tools/files/typed_command.h"
 
 namespace ordain::api {
 namespace {
