@@ -304,7 +304,7 @@ std::shared_ptr<const Table<Expect>> expect_table() {
           .field("violates", &Expect::violates,
                  "the property that must be violated; the run continues past other violations")
           .field("blocked", &Expect::blocked,
-                 "a campaign may pass with no success before healing, or none of some kind")
+                 "the scenario may pass with no success before healing, or none of some kind")
           .share();
   return table;
 }

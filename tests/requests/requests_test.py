@@ -41,10 +41,10 @@ class Run:
                 lines = path.read_bytes().splitlines() if has_trace else []
                 self.trace = Trace(json.loads(b'[' + b','.join(lines) + b']'))
 
-    def warns(self, beginning):
-        """Several options may share a warning: "--loss 5% and --delay 7ms may be ..."."""
-        pattern = r'(--\S+ \S+ and )*' + re.escape(beginning)
-        return any(re.match(pattern, warning) for warning in self.warnings)
+    def lacks(self, word):
+        """A sampled fault of a single seed gets a warning, and any other one decides the status."""
+        said = [reason['text'] for reason in self.report['reasons'] if reason['rule'] == 'faults']
+        return any(f'the fault {word} had no effect' in text for text in said + self.warnings)
 
 
 def generate(number):
@@ -68,8 +68,11 @@ def check_faults(run, option, options, counts):
     for word in words:
         is_met = SYNONYMS.get(word, word) in certain
         counts[option, is_met] += 1
-        if is_met == run.warns(f'{option} {word} had no effect'):
-            yield f'{word} took effect: {is_met}, but the warnings say otherwise'
+        name = {'drop': 'loss', 'power-loss': 'crash', 'process-kill': 'kill'}.get(word, word)
+        if run.report['verdict'] == 'pass' and is_met == run.lacks(name):
+            yield f'{word} took effect: {is_met}, but the report says otherwise'
+        if option == '--faults' and not is_met and run.status == 0:
+            yield f'it passes without {word}'
     added = (possible if option == '--faults' else certain) - {SYNONYMS.get(w, w) for w in words}
     if options.get('--loss', '0%') != '0%':
         added.discard('loss')
@@ -88,10 +91,11 @@ def check_faults(run, option, options, counts):
 def check_settings(run, options, counts):
     trace = run.trace
     words = options.get('--faults', options.get('--nemesis', 'auto')).split(',')
+    changes_links = bool({'link', 'auto'} & set(words))  # with their own delays and losses
     checks = {
         '--nodes': trace.has_servers,
-        '--delay': lambda value: 'link' in words or trace.has_delay(int(value[:-2]) * MS),
-        '--loss': lambda value: bool({'loss', 'drop'} & set(words)) and value == '0%' or
+        '--delay': lambda value: changes_links or trace.has_delay(int(value[:-2]) * MS),
+        '--loss': lambda value: bool({'loss', 'drop', 'auto'} & set(words)) and value == '0%' or
         trace.has_loss(int(value[:-1]) / 100,
                        value == '0%' or not {'loss', 'drop', 'auto'} & set(words)),
         '--duration': lambda value: bool(run.report['violations']) or
@@ -99,8 +103,8 @@ def check_settings(run, options, counts):
     for name in options.keys() & checks.keys():
         is_met = checks[name](options[name])
         counts['settings', is_met] += 1
-        if not is_met and not run.warns(name):
-            yield f'{name} was not met, and no warning says so'
+        if not is_met:
+            yield f'{name} was not met'
     if run.report['seed'] != str(options['--seed']):
         yield f'it ran the seed {run.report["seed"]}'
 

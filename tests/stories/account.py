@@ -146,10 +146,20 @@ def disagreements(oracle):
         for key, allowed in of_entry(oracle, step).items():
             if (sorted(row.get(key, ())) if key == 'servers' else row.get(key)) not in allowed:
                 yield f'the {key} of line {step.line} must be among {allowed}: {row}'
-    weak = {step.line for step, row in zip(oracle.steps, account)
-            if row['outcome'] in (IDLE, IN_PART, 'excused')}
-    if oracle.run.verdict == 'pass' and weak != oracle.run.remarked_lines:
-        yield f'the reasons must name the lines {weak}, but name {oracle.run.remarked_lines}'
+    yield from disagreements_about_idle_entries(oracle)
+
+
+def disagreements_about_idle_entries(oracle):
+    """An undisturbed run is undecided by its first idle entry, or else by its first excused one."""
+    run = oracle.run
+    if run.verdict != 'pass' or run.has_mistake:
+        return
+    lines = [step.line for outcome in (IDLE, 'excused')
+             for step, row in zip(oracle.steps, run.account)
+             if row['outcome'] == outcome and 'disturbed' not in run.story
+             and step.verb not in ('heal', 'release', 'wait')]
+    if run.idle_line != next(iter(lines), None):
+        yield f'the lines {lines} keep the run from passing, but its reason names {run.idle_line}'
 
 
 def disagreements_of_campaign(run):

@@ -44,9 +44,15 @@ class Recording:
         self.verdict = VERDICTS.get(result.returncode, f'status {result.returncode}')
         report = json.loads(result.stdout or '{}')
         reasons, self.account = report.get('reasons', []), report.get('account', [])
-        reason = next((each['text'] for each in reasons if each['rule'] != 'account'), '')
-        self.remarked_lines = {int(line) for each in reasons if each['rule'] == 'account'
-                               for line in re.findall(r'line (\d+)', each['text'])}
+        # The account has the rule about idle entries. The evaluator sees the verdict without it.
+        idle = [each for each in reasons if each['rule'] in ('story', 'scenario')
+                and not each['text'].startswith('the required')]
+        self.idle_line = next((int(re.search(r'(?:line |^)(\d+)', each['text'])[1])
+                               for each in idle), None)
+        self.has_mistake = any(each['rule'] == 'scenario' for each in idle)
+        if self.verdict == 'undecided' and idle == reasons:
+            self.verdict = 'pass'
+        reason = next((each['text'] for each in reasons if each not in idle), '')
         self.output = result.stderr + reason
         self.digest, self.end = report.get('digest'), report.get('virtual_time_ns')
         line = re.match(r'(?:story: |the required expectation of )?line (\d+)', reason)
