@@ -53,7 +53,7 @@ class FreshTransactionCommits : public Hears<FreshTransactionCommits, LivenessCh
   static constexpr PropertyText kText{"fresh_transaction_commits",
                                       "after healing, a new write transaction and a new read-only "
                                       "transaction over all running sites commit",
-                                      PropertyKind::eventually, /*since=*/4};
+                                      PropertyKind::eventually};
   explicit FreshTransactionCommits(const ClusterSize& size)
       : sites_(size), reads_workload_(size.reads_workload) {}
   void on(const auto& fact, const FactEvent& at, Report&) { sites_.on(fact, at); }
@@ -84,7 +84,7 @@ class LockTablesEmpty : public Hears<LockTablesEmpty, LivenessCheckBegan, Halted
   static constexpr PropertyText kText{
       "lock_tables_empty",
       "after healing, each site's lock table becomes empty, apart from newer transactions",
-      PropertyKind::eventually, /*since=*/4};
+      PropertyKind::eventually};
   explicit LockTablesEmpty(const ClusterSize& size) : sites_(size) {}
   void on(const auto& fact, const FactEvent& at, Report&) { sites_.on(fact, at); }
   void on(const LockListed& lock, const FactEvent& at, Report&);

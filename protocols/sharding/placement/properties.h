@@ -38,7 +38,7 @@ struct DistinctHosts : Hears<DistinctHosts, Joined, Left, ReplicaPlaced> {
   static constexpr PropertyText kText{
       "distinct_hosts",
       "each key has `replicas` distinct hosts on the ring, or all members if there are fewer",
-      PropertyKind::always, /*since=*/4};
+      PropertyKind::always};
   explicit DistinctHosts(const Config& config) : replicas(config.replicas) {}
   void on(const Joined& joined, const FactEvent&, Report&) { members.insert(joined.node); }
   void on(const Left& left, const FactEvent&, Report&) { members.erase(left.node); }

@@ -121,7 +121,7 @@ struct DistinctHosts : Hears<DistinctHosts, RingAdopted, HostsChosen> {
   static constexpr PropertyText kText{"distinct_hosts",
                                       "each write goes to n distinct members of the ring; with "
                                       "sloppy quorums, to fewer only if fewer are healthy",
-                                      PropertyKind::always, /*since=*/4};
+                                      PropertyKind::always};
   explicit DistinctHosts(const Config& config) : n(config.n), sloppy(config.sloppy) {}
   void on(const RingAdopted& ring, const FactEvent& at, Report&) {
     members[at.node] = ring.members;
