@@ -78,10 +78,10 @@ class SingleScenarios(Project):
         for _ in range(2):
             self.lamp(1, "fuzz lamp --resume saved")
 
-    def test_a_changed_or_restricted_campaign_leaves_them_out(self) -> None:
+    def test_no_option_leaves_them_out(self) -> None:
         self.scenario("calm", expect={"verdict": "violation"})
-        for options in ["--runs 2", "--nodes 4", "--set watts=50", "--faults crash"]:
-            self.assertNotIn("single_runs", self.report(0, f"fuzz lamp {options}"))
+        for options in ["", "--nodes 4", "--set watts=50", "--faults crash"]:
+            self.assertIn("single_runs", self.report(1, f"fuzz lamp --runs 20 {options}"))
         self.lamp(0, "fuzz scenarios/swarm.json")
         self.lamp(0, "fuzz lamp", "no_folder excepts")
 
@@ -92,12 +92,14 @@ class SingleScenarios(Project):
         (self.folder / "scenarios/typo.json").write_text('{"nodes": 3}')
         self.assertIn("scenarios/typo.json", self.lamp(2, "fuzz lamp").stderr)
 
-    def test_a_broken_file_is_an_error_and_a_missing_folder_a_warning(self) -> None:
+    def test_a_broken_file_and_a_missing_folder_are_errors(self) -> None:
+        self.lamp(0, "fuzz lamp --runs 2 --shard 0/1 --report report")
         (self.folder / "scenarios/calm.json").write_text("{")
         self.assertIn("scenarios/calm.json:1", self.lamp(2, "fuzz lamp").stderr)
         self.lamp(0, "run lamp")
         (self.folder / "scenarios/swarm.json").unlink()
-        self.assertIn("a swarm.json for lamp", self.lamp(0, "fuzz lamp").stderr)
+        for command in "fuzz lamp", "merge report":
+            self.assertIn("a swarm.json for lamp", self.lamp(2, command).stderr)
 
 
 class Coverage(Project):
@@ -129,7 +131,7 @@ class Coverage(Project):
 
     def test_any_other_campaign_only_remarks(self) -> None:
         for command, words in [("lamp", "lenient"), ("lamp --seed random --runs 999", ""),
-                               ("lamp --seed 1", ""), ("lamp --nodes 3", ""),
+                               ("lamp --nodes 3", ""),
                                ("lamp --strategy random", ""), ("scenarios/swarm.json", "")]:
             text = self.text(0, f"fuzz {command}", f"mute {words}")
             self.assertIn("messages never received: Seen", text)

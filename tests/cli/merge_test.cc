@@ -36,7 +36,7 @@ TEST(Merge, TellsWhatOneMachineWouldHaveTold) {
   EXPECT_EQ(whole.status, 1);
   for (const char* shard : {"2/3", "0/3", "1/3"}) {
     const Finished part = ordain(fuzz({"--shard", shard, "--report", folder.path("reports/")}));
-    EXPECT_EQ(part.status, 0) << "shards only find: " << part.err;
+    EXPECT_EQ(part.status, 1) << part.err;
     EXPECT_TRUE(part.out.starts_with("shard " + std::string(shard) + ": ")) << part.out;
   }
   std::vector<std::string> merge{"merge", folder.path("reports")};
@@ -50,11 +50,11 @@ TEST(Merge, TellsWhatOneMachineWouldHaveTold) {
 TEST(Merge, NamesTheShardThatIsMissingAndWhoIsAStranger) {
   TemporaryFolder folder;
   const std::string first = folder.path("first"), other = folder.path("other");
-  ASSERT_EQ(ordain(fuzz({"--shard", "0/2", "--report", first})).status, 0);
+  ASSERT_EQ(ordain(fuzz({"--shard", "0/2", "--report", first})).status, 1);
   const Finished lonely = ordain({"merge", first});
   EXPECT_EQ(lonely.status, 2);
   EXPECT_TRUE(has(lonely.err, "shard 1/2 is missing")) << lonely.err;
-  ASSERT_EQ(ordain(fuzz({"--shard", "1/2", "--report", other, "--seed", "5"})).status, 0);
+  ASSERT_EQ(ordain(fuzz({"--shard", "1/2", "--report", other, "--seed", "5"})).status, 1);
   const Finished mixed = ordain({"merge", first, other});
   EXPECT_EQ(mixed.status, 2);
   EXPECT_TRUE(has(mixed.err, "a different campaign")) << mixed.err;
@@ -70,14 +70,13 @@ struct Started {
 
 TEST(Merge, AShardKnowsItselfByWhatItsJobSays) {
   const std::vector<Started> table{
-      {{}, "", "0/1"},
+      {{}, "", ""},
+      {{}, "0/1", "0/1"},
       {{"SLURM_ARRAY_TASK_ID=6", "SLURM_ARRAY_TASK_MIN=4", "SLURM_ARRAY_TASK_COUNT=8"}, "", "2/8"},
       {{"SLURM_ARRAY_TASK_ID=3", "SLURM_ARRAY_TASK_MIN=3", "SLURM_ARRAY_TASK_COUNT=1"},
        "/8",
        "3/8"},
-      {{"SLURM_PROCID=0", "SLURM_NTASKS=8"},
-       "",
-       "0/1"},  // a script's own step: only srun's have it
+      {{"SLURM_PROCID=0", "SLURM_NTASKS=8"}, "", ""},  // a script's own step is no launcher
       {{"SLURM_PROCID=5", "SLURM_STEP_NUM_TASKS=8"}, "", "5/8"},
       {{"OMPI_COMM_WORLD_RANK=1", "OMPI_COMM_WORLD_SIZE=4", "SLURM_PROCID=0"}, "", "1/4"},
       {{"JOB_COMPLETION_INDEX=2"}, "/3", "2/3"},

@@ -168,7 +168,7 @@ def check_row(project, row):
 def shards(project):
     for shard in range(2):
         project.ordain(f"fuzz {RACE} --runs 40 --shard {shard}/2 --report shards/ "
-                       "--mutant ballots.ignores_votes")
+                       "--mutant ballots.ignores_votes", 1 - shard)  # the first has all runs
     assert "one_winner" in values_of("property", project.json("merge shards --no-shrink", 1))
 
 

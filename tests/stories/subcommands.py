@@ -86,7 +86,7 @@ SUBCOMMANDS = {
          'story.json --mutant rf.log_volatile --runs 60 --jobs 1'],
         options=['--save-repro saved.json', '--report r.html', '--all', '--order depth_first']),
     'fuzz': Subcommand(
-        ['$system --seed $seed --runs 4', f'{CAMPAIGN} --shrink-replays 10',
+        ['$system/swarm --seed $seed --runs 4', f'{CAMPAIGN} --shrink-replays 10',
          f'{CAMPAIGN} --shard 0/2 --report shards/', 'story.json unmet.json --runs 3 --no-shrink',
          f'fuzz {CAMPAIGN} --jobs 1 --no-shrink --resume r; {CAMPAIGN} --no-shrink --resume r'],
         options=[*SETTINGS, '--verify', '--until-failure', '--junit j.xml', '--out found',

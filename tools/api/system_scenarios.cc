@@ -132,7 +132,7 @@ class SystemSwarms {
 std::optional<Scenario> replaced_scenario_of(const SeedToken& token, const Registry& registry,
                                              const std::filesystem::path& path,
                                              const ScenarioRequest& request) try {
-  const std::string name = "until_0_10" / path.parent_path().filename() / path.stem();
+  const std::string name = kReplacedFolder / path.parent_path().filename() / path.stem();
   if (!find_named_scenario(registry, name).found()) return std::nullopt;
   Scenario out = load_request(registry, name, request);
   return belongs_to(token, out) ? std::optional(std::move(out)) : std::nullopt;

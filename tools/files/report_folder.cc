@@ -63,26 +63,23 @@ class ReportSearch {
     std::error_code none;
     if (fs::is_directory(path, none)) return add_folder(path);
     if (!begins_like_shard_report(path.string())) {
-      if (is_packed_file(path)) packed_.push_back(path.string());
+      if (is_packed_file(path)) unread_.push_back(path.string() + " must be unpacked");
       return;
     }
     note_input(path.string());
     const Records records = read_records(path.string());
     const std::optional<ShardHeader> header = read_shard_header(path.string(), records.head);
-    if (!header) {
-      throw InputError(path.string(), Problem{"", "this shard report is truncated or damaged", "",
-                                              "remove it, and run that shard again"});
-    }
+    if (!header) return unread_.push_back(path.string() + " is truncated or damaged");
     reports_.push_back(path.string());
     shards_.insert(header->shard.number);
     expected_ = std::max(expected_, header->shard.of);
   }
 
   // Names the files in which a missing report may be.
-  void refuse_packed_reports() const {
-    if (shards_.size() >= expected_ || packed_.empty()) return;
-    throw InputError("merge", Problem{"", "a shard's report is missing", "",
-                                      "unpack " + join(packed_, ", ") + " if it is there"});
+  void refuse_unread_reports() const {
+    if (shards_.size() >= expected_ || unread_.empty()) return;
+    throw InputError("merge", Problem{"", "a shard's report is missing", join(unread_, "; "),
+                                      "restore the report, or run that shard again"});
   }
 
   const std::vector<std::string>& reports() const { return reports_; }
@@ -97,7 +94,7 @@ class ReportSearch {
   }
 
   std::set<fs::path> visited_;
-  std::vector<std::string> reports_, packed_;
+  std::vector<std::string> reports_, unread_;
   std::set<uint32_t> shards_;
   uint32_t expected_ = 1;
 };
@@ -180,7 +177,7 @@ std::vector<std::string> find_shard_reports(const std::vector<std::string>& path
     }
     search.add(path);
   }
-  search.refuse_packed_reports();
+  search.refuse_unread_reports();
   if (search.reports().empty()) {
     throw InputError(join(paths, ", "),
                      Problem{"", "no shard report was found",

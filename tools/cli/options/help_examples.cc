@@ -42,7 +42,7 @@ constexpr HelpExamples kHelpExamples[] = {
     {"fuzz", "--runs --time --seed --faults --mutant --until-failure --set --jobs --out --report",
      R"(
   ordain fuzz story.json --faults auto       your story under random faults
-  ordain fuzz raft                           all of Raft's swarms of faults
+  ordain fuzz raft                           all of Raft's swarms and scenarios
   ordain fuzz 2pc 3pc --time 5m --jobs 2     two systems, on two cores
   ordain fuzz raft --seed random --time 10m  a nightly job, with new seeds
   ordain fuzz paxos --mutant px.ignore_accepted --until-failure

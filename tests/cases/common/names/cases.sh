@@ -70,6 +70,4 @@ case_wrong_guesses() {
   grep -q 'lab list' stderr
   exits 0 "$ORDAIN" list bugs
   grep -q rf.fig8 stdout
-  exits 0 "$ORDAIN" fuzz ping --runs 1 --report r.json
-  grep -q binary stderr
 }

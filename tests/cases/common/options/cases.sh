@@ -56,7 +56,7 @@ case_fuzz_report_is_a_page() {
   exits 1 campaign --mutant no_uptodate --report page.html
   grep -q 'class=bad>FAILED' page.html
   grep -q 'ordain replay ordain-failures' page.html
-  exits 0 campaign --mutant amnesia_restart --report shard.bin
+  exits 1 campaign --mutant amnesia_restart --shard 0/1 --report shard.bin
   exits 1 "$ORDAIN" merge shard.bin --no-shrink --report merged.html
   grep -q 'class=bad>FAILED' merged.html
   exits 0 "$ORDAIN" replay ordain-failures
@@ -245,8 +245,8 @@ case_nested_keys_in_reference() {
 
 # The first comes before the campaign, the second after the report, and the last from a lower layer.
 case_warnings_reach_json() {
-  exits 0,1 "$ORDAIN" fuzz raft --mutant revote --seed 1 --runs 1 --no-shrink --format json
-  holds 'len([w for w in r["warnings"] if "swarm_lease" in w]) == 1'
+  exits 0 "$ORDAIN" fuzz ping/happy --runs 1 --no-shrink --shrink-time 1s --format json
+  holds 'len([w for w in r["warnings"] if "--shrink-time" in w]) == 1'
   exits 0 "$ORDAIN" run raft/put_crash_get --seed 1 --mutant revote --format json
   holds '["was not detected" in w for w in r["warnings"]] == [True]'
   [[ $(grep -c '^warning: .*was not detected' stderr) == 1 ]]

@@ -20,7 +20,7 @@ case_input_by_any_path() {
   done
   refused 'replace an input' run ping.json --history ping.json
   for option in --junit --resume --report; do
-    refused 'replace an input' fuzz ping.json $option soft
+    refused 'replace an input' fuzz ping.json --shard 0/1 $option soft
   done
   refused 'replace an input' live ping.json --feed hard
   cmp ping.json before
@@ -39,7 +39,7 @@ case_other_inputs() {
   # shellcheck disable=SC2094  # the mistake that Ordain must refuse
   refused 'input' check - --html stale_read.edn <stale_read.edn
   cmp stale_read.edn before
-  exits 0 "$ORDAIN" fuzz ping.json --runs 1 --report r/
+  exits 0 "$ORDAIN" fuzz ping.json --runs 1 --shard 0/1 --report r/
   refused 'replace an input' merge r --junit r/shard-0-of-1
 }
 
@@ -178,7 +178,7 @@ case_live_machine_errors() {
 # A resume file or a report that a running campaign uses is refused.
 case_locked_files() { # slow
   for option in --resume --report; do
-    campaign=(fuzz ping.json --runs 1000000000 "$option" "file$option")
+    campaign=(fuzz ping.json --runs 1000000000 --shard 0/1 "$option" "file$option")
     "$ORDAIN" "${campaign[@]}" >/dev/null &
     first=$!
     until [[ -s file$option ]]; do sleep 0.01; done

@@ -16,8 +16,6 @@ case_size_selects_a_plain_cluster() { # slow
   grep -q -- 'hashing does not fit --nodes 7, .* no server joins' stderr
   follow 0
   holds 'r["probes"]["keys_taken_over"] > 0'
-  exits 0 "$ORDAIN" fuzz hashing --nodes 7 --runs 4 --jobs 1
-  grep -q 'need their own faults and settings' stderr # so --seed random would add no swarm
   exits 0 "$ORDAIN" validate paxos --nodes=3 --loss 25% --print
   grep -q 'does not fit --nodes 3, so' stderr
   follow 0
@@ -91,15 +89,6 @@ case_idle_setting() {
   grep -q -- '--nodes 3 is ignored with --sweep nodes' stderr
   exits 0 "$ORDAIN" run ping/happy --nodes 4 --loss 5% --delay 3ms --duration 2s
   [[ ! -s stderr ]]
-}
-
-# A report that makes the campaign a shard says so, and the printed command has the real status.
-case_report_makes_a_shard() {
-  exits 0 "$ORDAIN" fuzz ping/corrupted --set '/expect={"verdict":"pass"}' --runs 20 --jobs 1 \
-    --report results --junit j.xml --format json
-  grep -q 'exits with 0 even after failures' stderr
-  follow 1 --no-shrink
-  grep -q '<failure' j.xml
 }
 
 # A printed command keeps the value of --env secret.

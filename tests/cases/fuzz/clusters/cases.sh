@@ -27,7 +27,7 @@ case_launchers() {
   fresh 'list of tasks' "$(slurm 2 1 22 4)"
   fresh 'does not fit' "$(slurm 2 1 22 4)" --shard /4
   fresh 2/3 'SGE_TASK_ID=10 SGE_TASK_FIRST=2 SGE_TASK_LAST=11 SGE_TASK_STEPSIZE=4'
-  fresh 0/1 'SGE_TASK_ID=undefined LSB_JOBINDEX=0 LSB_JOBINDEX_END=0 CI_NODE_TOTAL=1'
+  fresh 'is no shard' 'SGE_TASK_ID=undefined LSB_JOBINDEX=0 LSB_JOBINDEX_END=0 CI_NODE_TOTAL=1'
   fresh 2/5 'LSB_JOBINDEX=5 LSB_JOBINDEX_END=10 LSB_JOBINDEX_STEP=2'
   fresh 0/8 PBS_ARRAY_INDEX=8 --shard /8
   fresh 3/8 PBS_ARRAYID=3 --shard /8
@@ -83,7 +83,7 @@ case_report_path() {
     test -f $name
   done
   report=a.report shard 'report of shard 1/2.*FOLDER/' 'PMI_RANK=0 PMI_SIZE=2'
-  report=a.report/ shard 'cannot create' ''
+  report=a.report/ shard 'cannot create' '' --shard 0/1
   report=reports shard 0/2 '' --shard 0/2
   if grep empty stdout; then exit 1; fi
 }
@@ -124,7 +124,7 @@ case_merge_of_artifacts() {
   grep -q "no shard report" stderr
 }
 
-# merge says that seeds were left out, and warns of a shard without runs.
+# merge says that seeds were left out, and is undecided while a shard has not finished.
 case_seeds_with_gaps() {
   fuzz=("$ORDAIN" fuzz ping.json --report r/ --set /duration=1ms)
   keep() { python3 -c 'import struct, sys; b = open(sys.argv[1], "rb").read(); n = 0
@@ -140,16 +140,45 @@ open(sys.argv[1], "wb").write(b[:n])' "$@"; }
   kill $shard
   wait $shard || true
   keep r/shard-1-of-2 2
-  exits 0 "$ORDAIN" merge r
+  exits 4 "$ORDAIN" merge r
   grep -q '128 runs, seeds 1 to 256 with gaps' stdout
-  grep -q '^warning: shard 0/2 has reported no runs' stderr
-  exits 0 "$ORDAIN" merge r --format json
+  exits 4 "$ORDAIN" merge r --format json
+  holds "sum('has not finished' in each['text'] for each in r['reasons']) == 2"
   holds "r['last_seed'] == '256' and r['scenarios'][0]['skipped_seeds'] == 128"
+}
+
+# With only --time, a report that has lost any of its end is no pass, until its shard runs again.
+case_truncated_timed_report() {
+  fuzz=("$ORDAIN" fuzz ping.json --set /duration=1ms --time 1s --shard 0/1 --report r)
+  exits 0 "${fuzz[@]}"
+  exits 0 "$ORDAIN" merge r
+  truncate -s -5 r
+  exits 4 "$ORDAIN" merge r
+  grep -q 'shard 0/1 has not finished' stdout
+  exits 0 "${fuzz[@]}"
+  exits 0 "$ORDAIN" merge r
+}
+
+# Only --shard or a launcher makes a shard, and a shard has the status of its own runs.
+case_only_a_shard_writes_a_report() {
+  fuzz=("$ORDAIN" fuzz ping/corrupted --runs 20 --jobs 1)
+  for pair in 'r.json --format' 'r.xml --junit' 'out/ --out' 'out --shard'; do
+    exits 2 "${fuzz[@]}" --report "${pair% *}"
+    grep -q -- "${pair#* }" stderr
+    test ! -e "${pair% *}"
+  done
+  CIRCLE_NODE_INDEX=0 CIRCLE_NODE_TOTAL=1 exits 2 "${fuzz[@]}" --report r.json
+  CIRCLE_NODE_INDEX=0 CIRCLE_NODE_TOTAL=1 exits 0 "${fuzz[@]}" --report expected/
+  exits 2 "${fuzz[@]}" --shard 0/2 --report r/ --junit j.xml
+  exits 2 "${fuzz[@]}" --shard 0/2 --report r.html
+  for _ in 1 2; do exits 1 "${fuzz[@]}" --set /expect=pass --shard 0/2 --report r/; done
+  exits 0 "${fuzz[@]}" --set /expect=pass --shard 1/2 --report r/
+  exits 4 "${fuzz[@]}" --set /expect=pass --set /limits/events=2 --shard 0/1 --report cut
 }
 
 # Joined or damaged reports and resume files are named, with status 2, and stay as they are.
 case_damaged_records() {
-  fuzz=("$ORDAIN" fuzz ping.json --runs 3)
+  fuzz=("$ORDAIN" fuzz ping.json --runs 3 --shard 0/1)
   for option in --resume --report; do
     rm -f one
     exits 0 "${fuzz[@]}" $option one
@@ -166,7 +195,9 @@ case_damaged_records() {
   grep -q 'joined: the report is damaged' stderr
   head -c -3 one >./cut
   exits 2 "$ORDAIN" merge cut
-  grep -q 'cut: damaged or truncated' stderr
+  grep -q 'shard 0/1 has not finished' stderr
+  exits 2 "$ORDAIN" merge short
+  grep -q 'short is truncated or damaged' stderr
 }
 
 # The messages name the option that differs, and a packed file that may be the missing report.
@@ -183,5 +214,5 @@ case_what_does_not_fit() {
   test ! -s stderr
   rm r/shard-1-of-2
   exits 2 "$ORDAIN" merge r
-  grep -q 'shard-1-of-2.gz: skipped; unpack' stderr
+  grep -q 'shard-1-of-2.gz must be unpacked' stderr
 }

@@ -48,7 +48,7 @@ case_seed_token() {
   s=("$SCENARIOS/mutants/raft/no_uptodate.json" --set '/expect={"verdict": "pass"}'
     --set /network/loss=1%)
   fuzz=("$ORDAIN" fuzz "${s[@]}" --strategy pct --until-failure)
-  exits 0 "${fuzz[@]}" --report part
+  exits 1 "${fuzz[@]}" --shard 0/1 --report part
   exits 1 "$ORDAIN" merge part -q --no-shrink --junit out.xml
   command=$(sed -n 's/^  from seed  //p' stdout | head -n 1)
   token=${command##* }
@@ -130,7 +130,7 @@ case_aimed_failure_is_the_same_everywhere() { # slow
   exits 0,1 fuzz --runs 21 --resume saved
   exits 1 fuzz --runs 160 --resume saved --jobs 3 --format json
   [[ $(found) == "$whole" ]]
-  for k in 0 1; do exits 0 fuzz --runs 160 --shard $k/2 --report reports/; done
+  for k in 0 1; do exits 0,1 fuzz --runs 160 --shard $k/2 --report reports/; done
   exits 1 "$ORDAIN" merge reports --no-shrink --format json
   [[ $(found) == "$whole" ]]
   repro=$(value "r['failures'][0]['repro']")
@@ -145,8 +145,8 @@ case_earlier_default_continues() {
   exits 0 "$ORDAIN" fuzz reach.json --runs 3 --strategy portfolio --resume saved
   exits 0 "$ORDAIN" fuzz reach.json --runs 6 --resume saved --format json
   holds "r['strategy'] == 'portfolio' and r['runs'] == 6"
-  exits 0 "$ORDAIN" fuzz reach.json --runs 3 --strategy portfolio --report shard.report
-  exits 0 "$ORDAIN" fuzz reach.json --runs 3 --report shard.report
+  exits 0 "$ORDAIN" fuzz reach.json --runs 3 --strategy portfolio --shard 0/1 --report shard.report
+  exits 0 "$ORDAIN" fuzz reach.json --runs 3 --shard 0/1 --report shard.report
   exits 0 "$ORDAIN" fuzz reach.json --runs 3 --strategy portfolio --shard 0/2 --report reports/
   exits 0 "$ORDAIN" fuzz reach.json --runs 3 --shard 1/2 --report reports/
   exits 0 "$ORDAIN" merge reports

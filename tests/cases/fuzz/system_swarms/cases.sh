@@ -1,26 +1,42 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
 
-# A system's name covers its declared swarms, unless an option pins one.
-case_all_unless_pinned() { # slow
+# A system's name covers its declared swarms whatever the options say, and a file's name only one.
+case_name_means_all_swarms() {
   . ./setup.sh
-  fuzz 0
-  ran 'raft=1000 raft_all=300 raft_actions=300'
-  fuzz 0 --runs 3
+  for option in --seed=1 --seed=7 --set=heartbeat=20ms --faults=loss; do
+    fuzz 0 --runs 10 $option
+    ran 'raft=10 raft_all=3 raft_actions=3'
+  done
+  exits 0 "$ORDAIN" fuzz raft/swarm --runs 3 --format json
   ran raft=3
-  fuzz 0 --seed 1
-  ran raft=1000
 }
 
-# A system's name also runs its other scenarios once, unless a mutant may be meant to break them.
-case_single_scenarios() { # slow
-  exits 1 "$ORDAIN" fuzz raft --mutant no_uptodate --until-failure --no-shrink --format json
-  holds "'single_runs' not in r"
+# A system's name also runs its other scenarios once, as they are written.
+case_single_scenarios() {
   . ./setup.sh
-  mkdir scenarios/ping
-  echo '{"protocol": "ping", "nodes": 2, "expect": {"verdict": "violation"}}' >scenarios/ping/wrong.json
-  exits 1 "$ORDAIN" fuzz ping
-  grep -q '^reproduce  ordain run ping/wrong$' stdout
+  echo '{"protocol": "raft", "nodes": 3, "events": [{"put": {"x": 1}}, {"crash": "n3"}]}' \
+    >scenarios/raft/story.json
+  fuzz 0 --runs 2 --nodes 2
+  holds "[each['status'] for each in r['single_runs']] == [0]"
+  echo '{"protocol": "raft", "nodes": 2, "expect": {"verdict": "violation"}}' >scenarios/raft/wrong.json
+  for option in --seed=1 --nodes=3 --faults=loss --mutant=no_uptodate; do
+    exits 1 "$ORDAIN" fuzz raft --runs 2 $option
+    grep -q '^reproduce  ordain run raft/wrong$' stdout
+  done
+}
+
+# A missing swarm is refused, and one that the time limit kept from running is undecided.
+case_missing_part() {
+  . ./setup.sh
+  exits 0 "$ORDAIN" fuzz raft --runs 2 --shard 0/1 --report report
+  swarm swarm_all '"nodes": 5, "duration": "1h", "config": {"heartbeat": "1ms"}'
+  fuzz 4 --time 500ms --jobs 1
+  holds "'before any run of raft_all' in r['reasons'][0]['text']"
+  rm scenarios/raft/swarm_lease.json
+  fuzz 2 --runs 2
+  grep -q 'swarm_lease.json is missing' stderr
+  exits 2 "$ORDAIN" merge report
 }
 
 # A further swarm that misses a required probe is undecided, and is named.
@@ -44,7 +60,7 @@ case_one_result() { # slow
   fuzz 1 "${search[@]}" -j 2 --resume saved
   ran "$whole"
   holds "0 < r['resumed_runs'] < 128"
-  for k in 0 1 2; do fuzz 0 "${search[@]}" --shard $k/3 --report reports/; done
+  for k in 0 1 2; do fuzz 0,1 "${search[@]}" --shard $k/3 --report reports/; done
   exits 1 "$ORDAIN" merge reports --no-shrink --format json
   ran "$whole"
   exits 1 "$ORDAIN" run raft --mutant no_uptodate --seed "$token" --format json
@@ -62,31 +78,45 @@ case_saved_once() { # slow
   holds "len(r['failures']) == $(ls ordain-failures/*.json | wc -l)"
 }
 
-# A resume file keeps its swarms when --runs is added or removed.
-case_saved_campaigns() { # slow
+# A resume file takes more runs, but is refused once the system has other swarms.
+case_saved_campaigns() {
   . ./setup.sh
-  fuzz 0 --runs 5 --resume one
-  fuzz 0 --resume one
-  ran raft=1000
-  fuzz 0 --resume all
+  fuzz 0 --runs 5 --resume all
+  fuzz 0 --runs 10 --resume all
+  ran 'raft=10 raft_all=3 raft_actions=3'
   add_crashes
-  fuzz 0 --runs 1010 --resume all
-  ran 'raft=1010 raft_all=303 raft_actions=303'
+  fuzz 2 --runs 10 --resume all
+}
+
+# An earlier engine's campaign keeps the scenarios that it planned, and refuses another command.
+case_earlier_campaigns() { # slow
+  cp "$SCENARIOS"/../tests/released/{0.13/more/faults,0.14/more/variants}.resume .
+  mutant=(--mutant rf.vote_volatile --no-shrink --format json)
+  old=("$ORDAIN" fuzz raft --seed 1 --runs 26 --resume faults.resume)
+  exits 1 "${old[@]}" "${mutant[@]}" --faults crash,partition
+  holds "(r['runs'], r['resumed_runs'], 'single_runs' in r) == (26, 24, False)"
+  exits 2 "${old[@]}" --faults crash,partition
+  exits 2 "${old[@]}" "${mutant[@]}" --faults crash
+  old=("$ORDAIN" fuzz raft/default_swarm "${mutant[@]}" --seeds 101..140 --resume variants.resume)
+  for option in --nodes=5 --duration=3s --faults=crash --nemesis=crash --loss=1% --clients=1 \
+    --set='swarm.without=["pauses"]' raft/swarm; do
+    exits 2 "${old[@]}" "$option"
+    grep -q 'different campaign' stderr
+  done
+  exits 1 "${old[@]}"
 }
 
 # A mutant that no swarm exposes is found in its own scenario, and the report says so.
 case_mutant_scenario() { # slow
   bug=(raft --mutant rx.stale_refusal)
-  exits 0 "$ORDAIN" fuzz "${bug[@]}" --runs 2
-  exits 0 "$ORDAIN" fuzz "${bug[@]}" --runs 2 --until-failure --nodes 5
-  exits 1 "$ORDAIN" fuzz "${bug[@]}" --runs 2 --until-failure --no-shrink
+  exits 1 "$ORDAIN" fuzz "${bug[@]}" --runs 2 --no-shrink
   grep -q "mutant's own scenario" stdout
   exits 1 "$ORDAIN" run "${bug[@]}" --seed "$(awk '$1 == "seed" { print $2 }' stdout)"
   for k in 0 1; do
-    exits 0 "$ORDAIN" fuzz "${bug[@]}" --runs 2 --until-failure --shard $k/2 --report reports/
+    exits 0,1 "$ORDAIN" fuzz "${bug[@]}" --runs 2 --shard $k/2 --report reports/
   done
   exits 1 "$ORDAIN" merge reports --no-shrink --format json
-  holds "r['scenarios'][1]['mutant_scenario']"
+  holds "r['scenarios'][-1]['mutant_scenario']"
 }
 
 # A mutant that every swarm refuses runs in its own scenario.
@@ -110,7 +140,7 @@ case_past_undecided_runs() { # slow
   holds "r['runs'] == 10"
   exits 4 "$ORDAIN" fuzz "${search[@]}" --no-shrink
   holds "r['runs'] == 10"
-  for k in 0 1; do exits 0 "$ORDAIN" fuzz "${search[@]}" --shard $k/2 --report reports/; done
+  for k in 0 1; do exits 4 "$ORDAIN" fuzz "${search[@]}" --shard $k/2 --report reports/; done
   exits 4 "$ORDAIN" merge reports --no-shrink --format json
   holds "r['runs'] == 10"
 }
@@ -136,18 +166,17 @@ case_idle_replicated_sites() {
   grep -q 'failed; no client ran an operation' stdout
 }
 
-# A campaign names the swarms that a changed setting or a number of runs leaves out.
-case_omitted_swarms_are_named() {
+# A swarm that an option does not fit runs as it is written, and its failure's command works.
+case_unfit_swarm_runs_as_written() {
   . ./setup.sh
   swarm swarm_all '"nodes": 3, "duration": "410ms", "faults": [{"at": "1ms", "crash": "n3"}]'
-  fuzz 0 --nodes 2
-  ran raft=1000
-  grep -q 'left out: swarm_all' stderr
-  fuzz 0 --runs 1
-  grep -q 'left out: swarm_all$' stderr
-  grep -q 'fuzz raft .* --runs 1 --seed random$' stderr
-  exits 0 "$ORDAIN" fuzz raft/swarm --runs 1
+  exits 0 "$ORDAIN" fuzz raft --nodes 2 --runs 3
+  grep -q '^as written .*raft_all' stdout
   [[ ! -s stderr ]]
+  swarm swarm_all "$crashes"', "duration": "900ms", "mutants": ["rf.no_uptodate"]'
+  exits 1 "$ORDAIN" fuzz raft --faults loss --until-failure --no-shrink --jobs 1
+  read -ra again < <(sed -n 's/^from seed  ordain //p' stdout)
+  exits 1 "$ORDAIN" "${again[@]}"
 }
 
 # With --seed random, a campaign has all swarms and new seeds, unless it continues a saved one.
@@ -202,7 +231,7 @@ case_storms_end_the_campaign() { # slow
   ran "$whole"
   fuzz 4 -j 2
   ran "$whole"
-  for k in 0 1 1; do fuzz 0 --shard $k/2 --report reports/; done
+  for k in 0 1 1; do fuzz 0,4 --shard $k/2 --report reports/; done
   exits 4 "$ORDAIN" merge reports --no-shrink --format json
   ran "$whole"
 }
@@ -215,7 +244,7 @@ case_slow_run_ends_the_system() {
   options=(--until-failure --run-time 200ms --jobs 1)
   fuzz 4 "${options[@]}"
   ran 'raft=128 raft_all=1'
-  for k in 0 1; do fuzz 0 "${options[@]}" --shard $k/2 --report reports/; done
+  for k in 0 1; do fuzz 0,4 "${options[@]}" --shard $k/2 --report reports/; done
   exits 4 "$ORDAIN" merge reports --no-shrink --format json
   ran 'raft=128 raft_all=1'
 }

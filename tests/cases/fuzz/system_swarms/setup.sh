@@ -4,6 +4,10 @@ mkdir -p scenarios/raft
 swarm() { echo "{\"protocol\": \"raft\", \"clients\": {\"count\": 1, \"workload\": \"kv\", \"operations\": 3}, $2}" >"scenarios/raft/$1.json"; }
 crashes='"nodes": 3, "faults": [{"every": ["100ms", "300ms"], "crash": "any", "for": "200ms"}]'
 swarm swarm '"nodes": 2, "duration": "400ms"'
+for name in availability joint lease membership reads sessions snapshots stability idle variants \
+  workloads; do
+  cp scenarios/raft/swarm.json "scenarios/raft/swarm_$name.json" # equal swarms run only once
+done
 swarm swarm_all '"nodes": 2, "duration": "410ms"'
 swarm swarm_undeclared '"nodes": 2, "duration": "420ms"'
 add_crashes() {

@@ -145,8 +145,8 @@ case_shards_find_their_input() {
     exits "$4" ordain fuzz "$OLDPWD/job.json" --input "text=$2" --runs 2 --shard "$3/2" \
       --report reports/
   ); }
-  shard one words.txt 0 0
-  shard two words.txt 1 0
+  shard one words.txt 0 1
+  shard two words.txt 1 0,1
   shard one ../other.txt 0 2
   mv two moved
   rm one/words.txt
@@ -157,7 +157,7 @@ case_shards_find_their_input() {
   exits 2 ordain merge one/reports moved/reports --input text=other.txt; says 'not the files that'
   exits 1 ordain merge one/reports moved/reports --input text=kept.txt --no-shrink
   again 0
-  shard . other.txt 1 0
+  shard . other.txt 1 0,1
   exits 2 ordain merge one/reports reports; says 'different input'
 }
 

@@ -124,7 +124,7 @@ case_shards_start_together() { # slow cpu=30
   rm shards/*
   KEEP=2
   shard 0 &
-  shard 1
-  wait $!
+  exits 0,1 shard 1
+  wait $! || (($? == 1))
   with_project 1 merge shards --no-shrink
 }

@@ -31,11 +31,11 @@ case_shards_take_single_runs() { # slow
   exits 0 with correct test -w g-set --node-count 1 --time-limit 5 --nemesis process-kill \
     --no-shrink --jobs 1 --no-store --save-scenario s.json
   for rank in 0 1 2 3; do
-    OMPI_COMM_WORLD_RANK=$rank OMPI_COMM_WORLD_SIZE=4 exits 0 with rewrite fuzz s.json --runs 20 \
-      --report reports/
+    OMPI_COMM_WORLD_RANK=$rank OMPI_COMM_WORLD_SIZE=4 exits 0,1 with rewrite fuzz s.json \
+      --runs 20 --report reports/
     says "shard $rank/4: 5 runs"
   done
-  exits 0 with rewrite fuzz s.json --runs 20 --shard 1/4 --report reports/
+  exits 0,1 with rewrite fuzz s.json --runs 20 --shard 1/4 --report reports/
   says '5 of these runs came'
   exits 1 with rewrite merge reports --no-shrink --format json
   value "r['scenarios']" >merged

@@ -174,7 +174,7 @@ case_campaign() { # slow
   found=$(value "[(f['fingerprint'], f['seed'], f['count']) for f in r['failures']]")
   pasted 0 "$(value "r['failures'][0]['again']")"
   for shard in 0 1; do
-    exits 0 "$ORDAIN" fuzz saved.json \
+    exits 0,1 "$ORDAIN" fuzz saved.json \
       --bin node.py --strategy random --runs 3 --shard $shard/2 --report shards/
   done
   exits 2 "$ORDAIN" merge shards
