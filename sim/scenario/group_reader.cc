@@ -26,8 +26,8 @@ class GroupReader {
     plan().inputs = text_.inputs;
     parties_ > 0 ? take_parties() : read_nodes();
     read_clients();
+    rules_of_tree(root()).store_in(plan());  // its actions and its checks may ask for them
     if (text_.events.value != nullptr && protocol_ != nullptr) {
-      if (parties_ == 0) rules_of_tree(at_.value).store_in(plan());  // its actions may ask for them
       if (protocol_->subject() == TestSubject::workload) preview_config();
       read_story_entries({text_.events.at(), protocol_, text_.clients.value, text_.parties,
                           text_.playground.value, rules_of_tree(at_.value)},
@@ -45,11 +45,12 @@ class GroupReader {
 
  private:
   ClusterPlan& plan() { return out_.plan; }
-  bool in_story() const {
-    const At* root = &at_;
-    while (root->parent != nullptr) root = root->parent;
-    return root->value.find("events") != nullptr;
+  const Value& root() const {
+    const At* at = &at_;
+    while (at->parent != nullptr) at = at->parent;
+    return at->value;
   }
+  bool in_story() const { return root().find("events") != nullptr; }
   void read_protocol();
   void read_nodes();
   void take_parties();
