@@ -154,6 +154,10 @@ inline void Run::observe() {
     if (ok || (record.op.phase == OpPhase::failed && record.op.asked)) needs_response_ = false;
     if (ok && phases_.is_healed()) ++result_.liveness.ok_operations;
     if (options_.record_history) result_.history.push_back(record);
+    const NodeId client = world_.groups()[record.group].outside(record.client);
+    if (!world_.can_die(client)) continue;
+    open_operations_.erase({client, record.op.number});
+    if (record.op.phase == OpPhase::invoke) open_operations_[{client, record.op.number}] = record;
   }
   if (policy_->traits().follows_steps) policy_->on_observations(context());
   const size_t known = report().violations().size();
@@ -230,9 +234,7 @@ void Run::begin_recovery() {
   result_.core = std::move(healed.core);
   no_progress_ = std::move(healed.no_progress);
   damaged_quorum_ = std::move(healed.damaged_quorum);
-  for (const NodeId client : world_.groups().clients()) {
-    if (world_.is_dead(client)) needs_response_ = false;  // the others may have no request
-  }
+  excuse_dead_clients();
   world_.heal(result_.core);
   policy_->follow_recovery(context());
   observe();
@@ -241,6 +243,24 @@ void Run::begin_recovery() {
   if (no_progress_.empty()) return;
   result_.set_undecided({UndecidedKind::too_few_healthy, no_progress_});
   phases_.end();
+}
+
+// Only liveness properties see these operations end; an invariant might take an end for a result.
+void Run::excuse_dead_clients() {
+  for (const auto& [key, invocation] : open_operations_) {
+    if (!world_.is_dead(key.first)) continue;
+    OpRecord record = invocation;
+    needs_response_ = false;  // the other clients may have no request
+    record.op.phase = OpPhase::indeterminate;
+    record.op.fresh = false;
+    record.time = world_.now();
+    record.event = world_.trace().count();
+    const auto tell = [&](Property& one) { one.on_operation(record, monitor_.report()); };
+    for (const auto& property : monitor_.of(record.group).properties()) {
+      if (property->kind() == PropertyKind::eventually && property->wants_operations())
+        detail::call_property(*property, tell);
+    }
+  }
 }
 
 [[gnu::noinline]] void Run::reach_goals() {

@@ -163,6 +163,7 @@ class Run {
   void reach_stop();
   void end_phase();
   void begin_recovery();
+  void excuse_dead_clients();
   void reach_goals();
   void follow_eventual_invariants();
   void reach_deadline();
@@ -191,6 +192,7 @@ class Run {
   std::vector<SettingTime> long_settings_;
   std::string expected_violation_;
   RunResult result_;
+  std::map<std::pair<NodeId, uint64_t>, OpRecord> open_operations_;  // of clients that can die
   uint64_t steps_ = 0;
   uint64_t last_advance_ = 0;  // the latest step that is known to have brought progress, or time
   Time last_check_;            // of the limits
