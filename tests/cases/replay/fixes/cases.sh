@@ -51,8 +51,8 @@ case_shifted_schedule() {
 # A campaign saves one file for a failure, and recognises it later. The check repeats the campaign's
 # own scenario, and a folder's repros share that search.
 case_campaign_is_repeated() {
-  echo '{"name": "s", "protocol": "raft", "mutants": ["rf.revote"], "duration": "400ms",
-    "config": {"election_timeout": ["150ms", "152ms"]}, "swarm": {"nodes": [3, 5]}}' >s.json
+  echo '{"name": "s", "protocol": "raft", "nodes": 3, "mutants": ["rf.revote"], "duration": "400ms",
+    "config": {"election_timeout": ["150ms", "155ms"]}, "swarm": {"config": {"/nodes": [3, 5]}}}' >s.json
   for _ in 1 2; do
     exits 1 "$ORDAIN" fuzz s.json --runs 10 --jobs 1 --shrink-replays 20 --out found --format json
     repros=(found/*.json)
@@ -61,7 +61,7 @@ case_campaign_is_repeated() {
   runs=$(value '10 * (10 + 10) // r["failures"][0]["count"]')
   repro=$(value 'r["failures"][0]["repro"]')
   cp "$repro" stdout
-  holds 'r["repro"]["search"]["scenario"]["swarm"] == {"nodes": [3, 5]}'
+  holds 'r["repro"]["search"]["scenario"]["swarm"] == {"config": {"/nodes": [3, 5]}}'
   exits 0 "$ORDAIN" replay "$repro" --expect-pass --set '/mutants=[]' --format json
   holds "r['searched_runs'] == $runs"
   mkdir -p kept/more

@@ -61,7 +61,8 @@ SeedReport TestJob::describe_seed(const api::FuzzOutcome& campaign) {
   }
   Scenario seeded = scenario_;
   if (saved) seeded = with_choices(scenario_, registry, saved->failure.first);
-  programs::TestRun test = simulate(seeded, &campaign.conclusion);
+  programs::TestRun test =
+      simulate(seeded, &campaign.conclusion, saved != nullptr ? saved->repro : "");
   for (programs::NodeStack& stack : stacks_) {
     if (stack.seed != test.run.result.seed) test.stacks.push_back(std::move(stack));
   }

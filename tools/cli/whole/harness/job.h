@@ -29,9 +29,10 @@ class TestJob : public JobOf<TestCommand> {
 
   // one_run.cc. Each write_index() returns the row that names a failure's page, if any.
   Report one_run();
-  programs::TestRun simulate(const Scenario& seeded, const Conclusion* campaign = nullptr);
+  programs::TestRun simulate(const Scenario& seeded, const Conclusion* campaign = nullptr,
+                             const std::string& repro = "");
   void save_early(programs::TestRun& test);
-  void add_reruns(programs::TestRun& test);
+  void add_reruns(programs::TestRun& test, const std::string& of_campaign);
   std::string write_index(const programs::TestRun& test, const report::TestScope& scope);
 
   // campaign.cc

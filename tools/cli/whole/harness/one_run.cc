@@ -45,7 +45,7 @@ void TestJob::save_early(programs::TestRun& test) {
 }
 
 // Does all that repeats the run, as far as an interrupt allows.
-void TestJob::add_reruns(programs::TestRun& test) {
+void TestJob::add_reruns(programs::TestRun& test, const std::string& of_campaign) {
   api::RunOutcome& run = test.run;
   try {
     if (!command.is_campaign())
@@ -66,15 +66,17 @@ void TestJob::add_reruns(programs::TestRun& test) {
   if (!files_.wants_repro()) return;
   output_errors.attempt([&] {
     Scenario found = run.scenario;
-    const Value saved = peek_json(test.saved.repro);
+    const Value saved = peek_json(command.is_campaign() ? of_campaign : test.saved.repro);
     if (const Value* search = saved.at_pointer("/repro/search"))
       found.tree.set("repro", Value::object().with("search", *search));
     files_.write_repro(found, run.result, test.saved.shrunk ? std::nullopt : run.cause);
   });
 }
 
-// The files of one seed of a campaign get the conclusion of the whole `campaign`.
-programs::TestRun TestJob::simulate(const Scenario& seeded, const Conclusion* campaign) {
+// The files of one seed of a campaign get the conclusion of the whole `campaign`, and the rate
+// of the failure from its `repro`.
+programs::TestRun TestJob::simulate(const Scenario& seeded, const Conclusion* campaign,
+                                    const std::string& repro) {
   std::optional<RepeatedRuns> repeated;
   if (!command.is_campaign()) repeated.emplace();  // a failure is verified and shrunk next
   std::optional<programs::DeferredCopies> deferred(std::in_place);
@@ -101,7 +103,7 @@ programs::TestRun TestJob::simulate(const Scenario& seeded, const Conclusion* ca
   output_errors.attempt([&] { files_.write_data(run.scenario, run.result, run.names); });
   output_errors.attempt([&] { files_.write_folders(run.folders); });
   results_->append("timeline.txt", without_colours(story_->text(run.violation())));
-  add_reruns(test);
+  add_reruns(test, repro);
   const bool has_evidence =
       campaign != nullptr ? run.violation() != nullptr : !test.saved.evidence.empty();
   if (run.result.verdict != Verdict::pass && !has_evidence) {
