@@ -73,11 +73,13 @@ void StepKinds::count_effects(const EffectList& effects) {
 
 // Records also lists the types that other payloads carry, and which are never written themselves.
 void StepKinds::note_carried_types(const EffectList& effects) {
-  std::map<uint64_t, Payload> found;
   for (const Effect& effect : effects.effects) {
-    if (effect.payload) add_nested_payloads(effect.payload, found);
+    if (!effect.payload) continue;
+    std::map<uint64_t, Payload> found;
+    add_nested_payloads(effect.payload, found);
+    found.erase(effect.payload.hash());
+    for (const auto& [hash, payload] : found) carried_.insert(payload.type()->name);
   }
-  for (const auto& [hash, payload] : found) carried_.insert(payload.type()->name);
 }
 
 bool StepKinds::is_looking_for_records(World& world, NodeId node) {
