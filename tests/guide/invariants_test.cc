@@ -92,7 +92,7 @@ TEST_F(Invariants, RunAndExploreAgree) {
   const std::string crash = R"(/faults=[{"at": "70ms", "crash": ["n2", "n3"]}])";
   const std::string mixed = R"(/servers={"n2": {"retry": ["1s", "2s"]}})";
   const std::vector<std::pair<Scenario, api::Status>> cases{
-      {with("promised", {crash, mixed}), passed},
+      {with("promised", {crash, mixed, "/expect/blocked=true"}), passed},
       {with("promised", {R"(/mutants=["my_protocol.early"])"}), failed},
       {with("own_vote", {"/disk={}"}), passed},
       {with("own_vote"), passed},

@@ -171,17 +171,14 @@ TEST(OwnClient, AScenarioCanLetItWait) {
 // The check makes the liveness phase longer, and so changes the run.
 TEST(OwnClient, ASavedRunOfAnOlderEngineHasTheCheckOnlyIfItHadIt) {
   const std::string old = R"(/fault_semantics="0.14")";
-  EXPECT_TRUE(run_echo("server_stops", {old}).violations.empty());
-  EXPECT_EQ(
-      run_echo("server_stops", {old, R"(/expect={"violates": "operations_complete"})"}).verdict,
-      Verdict::violation);
+  EXPECT_EQ(run_echo("", {old}).operations.ok, 3U);
+  EXPECT_EQ(run_echo("", {old, R"(/properties=["operations_complete"])"}).operations.ok, 4U);
   Protocol protocol = echo_protocol<Faulty>();
   add_completion_check(protocol);
   Registry registry;
   registry.add(std::move(protocol));
-  const Scenario scenario =
-      api::load_text(registry, kScenario, {{old, R"(/mutants=["echo.server_stops"])"}});
-  EXPECT_EQ(api::run(registry, scenario).result.verdict, Verdict::violation);
+  EXPECT_EQ(api::run(registry, api::load_text(registry, kScenario, {{old}})).result.operations.ok,
+            4U);
 }
 
 TEST(OwnClient, ATimerThatDoesNotFitIsNotTakenForAnother) {

@@ -131,7 +131,7 @@ case_never_matched() {
   cluster_test 0 --nemesis kill
   says 'is killed'
   cluster_test 0 --runs 2 --set '/reach=["rare"]'
-  says 'never reached.*rare'
+  says 'not reached: .*rare'
   edit 'facts.clear()'
   cluster_test 2 --set '/faults=[{"at": "4s", "kill": "leader"}]'
   says 'add a pattern for "elected"'
