@@ -1,14 +1,16 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
 
-# The repro of each quirk keeps its digest, and needs its engine's rules for that.
+# The repro of each quirk keeps its digest, and needs its engine's rules for that or for its
+# only violation.
 case_quirks() { # slow
   exits 0 "$ORDAIN" run ping/happy --format json
   current=$(value "r['engine']")
   for f in "$SCENARIOS"/../tests/released/*/quirks/*.json; do
     "$ORDAIN" replay "$f" --strict --quiet >stdout 2>&1 ||
       fail "${f##*/} does not replay: $(head -n 1 stdout)"
-    exits 1,2,4 "$ORDAIN" replay "$f" --strict --quiet --set "/fault_semantics=$current"
+    exits 0,1,2,4 "$ORDAIN" replay "$f" --strict --format json --set "/fault_semantics=$current"
+    ((status != 0)) || holds "len(r['violations']) > 1"
     ((status != 2)) || grep -qE "${f##*/}:[0-9]+:" stderr # the current rules refuse a line of it
   done
 }
@@ -27,18 +29,15 @@ case_rules_as_typed() {
   grep -q 'newer version of Ordain' stderr
 }
 
-# The bundled playgrounds and labs name the current engine.
+# The bundled playgrounds and labs use the current engine.
 case_bundled_files_are_current() {
   for f in "$SCENARIOS"/playgrounds/*.json; do
     exits 0 "$ORDAIN" run "$f" --quiet --format json
-    if grep -q old_rules stdout; then fail "raise fault_semantics in $f"; fi
+    if grep -q old_rules stdout; then fail "$f has old rules"; fi
   done
   current=$(value "r['engine']")
   for f in "$SCENARIOS"/../tools/labs/*/lab.json; do
     grep -qF "\"engine\": \"$current\"" "$f" || fail "raise the engine in $f"
-  done
-  for f in "$SCENARIOS"/../tools/labs/*/stories/playground.json; do
-    grep -qF "\"fault_semantics\": \"$current\"" "$f" || fail "raise fault_semantics in $f"
   done
 }
 

@@ -8,12 +8,13 @@ case_other_violation_first() { # slow cpu=30
   holds "[v['property'] for v in r['violations']] == ['election_safety', 'elected_by_votes']"
   holds "r['violations'][0]['event'] > r['violations'][1]['event']"
   exits 0 "$ORDAIN" replay r.json --strict
+  exits 0 "$ORDAIN" run r.json --quiet
   grep -q 'elected_by_votes is violated too' stdout
 }
 
 # Another violation does not replace the expected one. The repro of such a run replays.
 case_other_violation_alone() {
-  other=(mutants/paxos/promise_lost --set /expect/violates=validity)
+  other=(mutants/paxos/promise_lost --set '/properties=["all"]' --set /expect/violates=validity)
   exits 1 "$ORDAIN" run "${other[@]}" --save-repro r.json
   grep -q 'but the scenario expects a violation of validity' stdout
   exits 0 "$ORDAIN" replay r.json --strict
@@ -21,11 +22,12 @@ case_other_violation_alone() {
 }
 
 # A mutant hides no invariant, except from the seed tokens of engines that left it out.
-case_mutant_hides_no_invariant() {
+case_mutant_hides_no_invariant() { # slow
   exits 1 "$ORDAIN" run mutants/raft/stale_vote_resp --set '/expect={"verdict":"pass"}' --format json
   holds "r['violations'][0]['property'] == 'elected_by_votes'"
   read -r token digest <"$SCENARIOS/../tests/released/0.14/quirks/mutants_hide_fact_checks.txt"
-  exits 1 "$ORDAIN" run raft/swarm --mutant rf.stale_vote_resp --seed "$token" --format json
+  exits 1 "$ORDAIN" run mutants/raft/stale_vote_resp --set '/expect={"verdict":"pass"}' \
+    --seed "$token" --format json
   holds "r['digest'] == '$digest'"
 }
 
