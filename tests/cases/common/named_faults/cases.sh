@@ -21,7 +21,7 @@ case_nemesis_warns() {
   exits 0 "$ORDAIN" run 2pc --seed 1 --nemesis none --format json
   warns 'also injected loss, duplicate.* --faults none'
   exits 0 "$ORDAIN" fuzz raft/swarm --nemesis loss --duration 1s --runs 12 --jobs 2
-  warns 'loss had no effect in [0-9]+ of 12 runs'
+  ! grep 'no effect' stderr || fail 'some runs had the fault'
 }
 
 # Written faults stay, but the crashes that Ordain adds to a job over the user's file do not.
@@ -33,29 +33,30 @@ case_written_faults_stay() {
   has_only pause
 }
 
-# A short story gets each fault, except in its undisturbed runs.
+# A short story gets each fault, with every seed. Only `fuzz` adds undisturbed runs, and a token
+# repeats their failures.
 case_short_story() {
   exits 0 "$ORDAIN" fuzz 2pc/short_story --faults partition,pause,duplicate --runs 20 --jobs 1
   [[ ! -s stderr ]]
   grep -q 'had no random faults' <(tr -s ' \n' ' ' <stdout)
-  exits 0 "$ORDAIN" run raft/put_crash_get --faults pause --seed 2
-  warns 'pause had no effect.*--set disturbed=true'
-  exits 0 "$ORDAIN" run raft/put_crash_get --faults pause --seed 2 --set disturbed=true \
-    --format json
+  exits 0 "$ORDAIN" run raft/put_crash_get --faults pause --seed 2 --format json
   holds 'r["faults"]["pause"] > 0'
+  echo '{"protocol": "raft", "nodes": 3, "events": [{"get": "x", "expect": 1}]}' >wrong.json
+  exits 1 "$ORDAIN" fuzz wrong.json --faults pause --runs 4 --jobs 1 --no-shrink
+  exits 1 "$ORDAIN" run wrong.json --faults pause --seed "$(grep -oP -m1 '^seed +\K\S+' stdout)"
 }
 
-# A fault that cannot take effect gets its reason, and one that needs another names it.
+# A fault that cannot take effect does not pass, and one that needs another names it.
 case_reasons() {
-  exits 0 "$ORDAIN" run raft --nodes 1 --faults partition --format json
-  warns 'partition had no effect in this run: there is only one server'
-  exits 0 "$ORDAIN" run raft --set max_down=0 --faults crash --duration 1s --runs 2 --jobs 1
-  warns 'crash had no effect in 2 of 2 runs: "max_down"'
+  exits 2 "$ORDAIN" run raft --nodes 1 --faults partition
+  warns 'needs two servers'
+  exits 4 "$ORDAIN" run raft --set max_down=0 --faults crash --duration 1s --format json
+  holds '"max_down" in r["reasons"][0]["text"]'
   exits 0 "$ORDAIN" run raft --faults bitflip
   warns 'also injected crash, shutdown: bitflip needs'
 }
 
-# 3PC fails under partitions, with a remark. The printed command and the repro repeat the failure.
+# 3PC fails under partitions, with a warning. The printed command and the repro repeat the failure.
 case_textbook_experiment() { # slow cpu=60
   exits 1 "$ORDAIN" fuzz 3pc --faults partition --until-failure --jobs 1 --out found
   warns 'does not claim to tolerate'
@@ -64,8 +65,8 @@ case_textbook_experiment() { # slow cpu=60
   for repro in found/*.json; do exits 0 "$ORDAIN" replay "$repro" --strict; done
 }
 
-# One remark names all faults that the protocol does not tolerate. Deadlines get one too.
-case_remarks() {
+# One warning names all faults that the protocol does not tolerate. Deadlines get one too.
+case_intolerance() {
   exits 0,1 "$ORDAIN" run 3pc --faults loss,crash,pause --duration 1s --format json
   warns 'does not claim to tolerate loss, pause here'
   exits 0,1 "$ORDAIN" run raft/swarm_availability --faults crash --duration 1s --format json
@@ -122,8 +123,7 @@ case_programs() { # slow cpu=60
   counter=(test -w g-counter --node-count 1 --time-limit 5 --seed 3 --no-shrink --no-store
     --bin "$nodes/durable_counter_no_fsync.py")
   exits 1 "$ORDAIN" "${counter[@]}" --faults crash
-  exits 0 "$ORDAIN" "${counter[@]}" --faults kill,partition --format json
-  warns 'partition had no effect in this run: there is only one server'
+  exits 0 "$ORDAIN" "${counter[@]}" --faults kill
   exits 0 "$ORDAIN" test -w broadcast --node-count 3 --time-limit 4 --seed 1 --no-store \
     --bin "$nodes/broadcast.py" --faults hold,link,slow,drop,duplicate,delay
   [[ ! -s stderr ]]

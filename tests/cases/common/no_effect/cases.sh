@@ -31,18 +31,94 @@ case_empty_transactions() {
   exits 4 "$ORDAIN" check h.edn
 }
 
-# A cluster that passes without any operation says so.
+# A cluster needs no operation if no property asks for one.
 case_idle_cluster() {
   . ./setup.sh
   calls 0 none --set '/properties=["no_crash"]'
-  rule activity
+  holds 'not r["reasons"]'
 }
 
-# A single run that passes without any success says so.
+# A single run without any success is undecided, like a series, unless it is meant to block or is
+# one seed of a swarm.
 case_blocked_protocol() {
   echo '{"protocol": "raft", "nodes": 3, "clients": 1, "duration": "1s", "network": {"loss": 1}, "liveness": false}' >s.json
-  exits 0 "$ORDAIN" run s.json --seed 1 --format json
-  holds "r['reasons'][0]['rule'] == 'activity'"
+  exits 4 "$ORDAIN" run s.json --seed 1 --format json
+  holds "r['reasons'][0]['rule'] == 'progress'"
+  exits 0 "$ORDAIN" run s.json --seed 1 --set /expect/blocked=true
+  exits 0 "$ORDAIN" run s.json --seed 1 --faults pause,auto
+}
+
+# Writes s.json with these further keys.
+scenario() { echo '{"protocol": "raft", "nodes": 3, "clients": 1, "duration": "1s", '"$1}" >s.json; }
+says() { tr -s ' \n' ' ' <stdout | grep -qF -- "$1" || fail "the output lacks: $1"; }
+
+# A file with a fault that cannot act opens, but does not pass. An option that causes that is refused.
+case_fault_that_cannot_act() {
+  scenario '"faults": [{"at": "2s", "crash": "n1", "for": "10ms"}]'
+  exits 2 "$ORDAIN" validate s.json
+  for command in run 'run --runs 2' 'fuzz --runs 2'; do
+    read -ra words <<<"$command"
+    exits 4 "$ORDAIN" "${words[@]}" s.json
+    says 'faults end at 1s'
+  done
+  exits 0 "$ORDAIN" run s.json --duration 3s
+  scenario '"faults": [{"at": "500ms", "partition": {"isolate": "n1"}, "for": "100ms"}]'
+  exits 0 "$ORDAIN" run s.json --seed 1
+  exits 2 "$ORDAIN" run s.json --duration 400ms
+  exits 2 "$ORDAIN" run s.json --nodes 1
+}
+
+# A written fault or override must act in some run. A heal need not, and neither need a single seed
+# of a swarm, or a saved run.
+case_written_fault_never_acts() {
+  scenario '"faults": [{"when": {"fact": "elected", "nth": 50}, "crash": "reporter"}]'
+  exits 4 "$ORDAIN" run s.json --save-repro saved.json
+  says '/faults/0 (crash) had no effect in this run'
+  exits 0 "$ORDAIN" replay saved.json
+  exits 4 "$ORDAIN" run s.json --sweep nodes=3,5 --jobs 1
+  exits 4 "$ORDAIN" fuzz s.json --runs 4 --jobs 1
+  for shard in 0 1; do exits 0 "$ORDAIN" fuzz s.json --runs 4 --shard $shard/2 --report shards/; done
+  exits 4 "$ORDAIN" merge shards
+  exits 0 "$ORDAIN" run s.json --seed 1 --faults auto
+  grep -q 'this crash had no effect' stderr
+  scenario '"faults": [{"at": "500ms", "heal": "all"}]'
+  exits 0 "$ORDAIN" run s.json --seed 1
+  grep -q 'this heal had no effect' stderr
+  scenario '"overrides": {"n1>n2#1 drop": 1}'
+  exits 0 "$ORDAIN" run s.json --seed 1
+  scenario '"overrides": {"n1>n2#9999 drop": 1}'
+  exits 4 "$ORDAIN" run s.json --seed 1
+}
+
+# A named kind of fault must act in some run, also in a campaign that is split.
+case_named_fault_never_acts() {
+  scenario '"max_down": 0'
+  for shard in 0 1; do
+    exits 0 "$ORDAIN" fuzz s.json --faults crash --runs 4 --shard $shard/2 --report shards/
+  done
+  exits 4 "$ORDAIN" merge shards
+  says 'the fault crash had no effect in 4 runs'
+  exits 0 "$ORDAIN" fuzz s.json --runs 2 --jobs 1
+  says 'try --faults auto'
+}
+
+# Only a server that is not the leader counts as a follower, so this `never` would check nothing.
+case_follower_never_leads() {
+  echo '{"protocol": "raft", "nodes": 3, "events": [{"put": {"x": 1}},
+    {"never": {"state": {"role": "leader"}, "node": "follower"}, "for": "100ms"}]}' >s.json
+  exits 4 "$ORDAIN" run s.json --seed 1
+  says 'contradicts its role'
+  exits 0 "$ORDAIN" run s.json --seed 1 --set /events/1/never/state/role=candidate
+}
+
+# A comparison has no table if a fault has spared one variant.
+case_spared_variant() {
+  compare=("$ORDAIN" run 2pc/coordinator_crash --compare '2pc,3pc' --jobs 1)
+  exits 4 "${compare[@]}"
+  says 'in 3pc, /faults/0 (crash) had no effect'
+  ! grep -q latency stdout || fail 'there is a table'
+  exits 4 "${compare[@]}" --format json
+  holds 'not r["contenders"]'
 }
 
 # An option that asks for a check is refused where the command would not make that check.

@@ -58,35 +58,31 @@ case_none_stays_none() {
   holds 'not r["faults"].get("crash")'
 }
 
-# A value that another option, the swarm or a server replaces holds in the printed command.
+# A value that another option, the swarm or a server would replace is refused, with its remedy.
 case_replaced_setting() {
   echo '{"protocol": "raft", "nodes": 3, "servers": {"n2": {"heartbeat": "9ms"}},
     "swarm": {"loss": ["1%", "2%"]}}' >own.json
-  exits 0 "$ORDAIN" validate own.json --print --set nodes=4 --nodes 5
-  follow 0
-  holds 'r["nodes"] == 4'
-  exits 0 "$ORDAIN" validate own.json --print --set heartbeat=20ms
-  follow 0
-  holds 'r["servers"]["n2"]["heartbeat"] == "20ms"'
-  exits 0 "$ORDAIN" validate own.json --print --set /network/loss=5%
-  follow 0
+  exits 2 "$ORDAIN" validate own.json --set nodes=4 --nodes 5
+  exits 2 "$ORDAIN" validate own.json --set heartbeat=20ms
+  grep -q '/servers/n2/heartbeat' stderr
+  exits 0 "$ORDAIN" validate own.json --set heartbeat=20ms --set /servers/n2/heartbeat=20ms
+  exits 0 "$ORDAIN" validate own.json --set /config/heartbeat=20ms
+  exits 2 "$ORDAIN" run own.json --set /network/loss=5%
+  grep -q -- '--set network.loss=5%' stderr
+  exits 0 "$ORDAIN" validate own.json --print --set network.loss=5%
   holds '"loss" not in r["swarm"] and r["network"]["loss"] == "5%"'
-  exits 0 "$ORDAIN" fuzz ping/happy --runs 1 --set seed=9 --format json
-  follow 0
-  holds 'r["first_seed"] == "9"'
+  exits 2 "$ORDAIN" fuzz ping/happy --runs 1 --set seed=9
+  grep -q -- '--seed 9' stderr
 }
 
-# A setting that nothing uses gets a warning, and one that takes effect gets none.
+# A setting that nothing would use is refused, and one that takes effect gets no warning.
 case_idle_setting() {
-  exits 0 "$ORDAIN" validate mapreduce/crash --set clients=7
-  grep -q 'clients=7 is ignored' stderr
-  exits 0 "$ORDAIN" validate hashing/methods --nodes 20
-  grep -q -- '--nodes 20 does not change the ring' stderr
-  echo '{"protocol": "placement", "nodes": 2, "config": {"keys": 10}}' >silent.json
-  exits 0,4 "$ORDAIN" run silent.json --seed 1 --loss 5% --format json
-  grep -q -- '--loss 5% had no effect' stderr
-  exits 0 "$ORDAIN" run ping/happy --nodes 3 --sweep nodes=2,4 --jobs 1
-  grep -q -- '--nodes 3 is ignored with --sweep nodes' stderr
+  exits 2 "$ORDAIN" validate mapreduce/crash --set clients=7
+  grep -q 'takes no clients' stderr
+  exits 2 "$ORDAIN" validate hashing/methods --nodes 20
+  grep -q 'does not change the ring' stderr
+  exits 2 "$ORDAIN" run ping/happy --nodes 3 --sweep nodes=2,4 --jobs 1
+  grep -q -- '--nodes 3: --sweep nodes=2 would replace' stderr
   exits 0 "$ORDAIN" run ping/happy --nodes 4 --loss 5% --delay 3ms --duration 2s
   [[ ! -s stderr ]]
 }
@@ -97,12 +93,11 @@ case_advice_hides_secrets() {
   grep -q -- '--env TOKEN --env KEY --seed 9' stderr
 }
 
-# Under contention, 3PC still takes one round trip more than 2PC. A fault that spares one is named.
+# Under contention, 3PC still takes one round trip more than 2PC.
 case_own_hops() {
   exits 0 "$ORDAIN" run 2pc/coordinator_crash --compare two_phase_commit,three_phase_commit \
-    --delay 10ms --jobs 1 --format json
+    --delay 10ms --set 'faults=[]' --jobs 1 --format json
   holds '[c["message_delays"]["p50"] for c in r["contenders"]] == [6, 8]'
-  grep -q '(crash) took effect in no run of three_phase_commit' stderr
 }
 
 # If a swarm's faults rule a variant out, the error names faults that fit.

@@ -44,7 +44,7 @@ case_bug_beside_a_busy_slow_network() { # slow cpu=60
 case_timeouts_of_odd_runs() { # slow cpu=60
   exits 4 "$ORDAIN" run raft/happy_path --set liveness=false --delay 300ms --runs 3
   grep -q '^timeouts' stdout
-  exits 1 "$ORDAIN" run raft/follower_reads --seed 1 --delay 150ms
+  exits 1 "$ORDAIN" run raft/follower_reads --seed 1 --delay 150ms --set 'faults=[]'
   grep -q '^passes.*election_timeout' stdout
 }
 

@@ -48,14 +48,11 @@ case_crash_of_several() {
   grep -qE '^.{37}[|]1s' stdout
 }
 
-# A `never` is a check, and a story that only waits is told so.
-case_remarks_on_stories() {
+# A `never` is a check, so a story needs nothing else.
+case_only_a_never() {
   story paxos '{"never": {"fact": "learned"}, "for": "1s"}'
   exits 0 "$ORDAIN" run s.json
   grep -qx 'PASSED: no property is violated' stdout
-  story raft '{"wait": "1ms"}'
-  exits 0 "$ORDAIN" run s.json
-  grep -q 'the story only waits' stdout
 }
 
 # A violated `never` has the time of its match, and its repro replays.
@@ -150,10 +147,10 @@ case_faults_without_effect() {
   echo '{"protocol": "raft", "nodes": 3, "duration": "1s", "faults": [{"at": "0s", "drop": {"message": "InstallSnapshot"}}, {"every": "100ms", "times": 5, "crash": "n1", "for": "2s"}]}' >s.json
   for flags in "--seed 1" "--seed 1 --timeline"; do
     read -ra argv <<<"$flags"
-    exits 0 "$ORDAIN" run s.json "${argv[@]}"
+    exits 4 "$ORDAIN" run s.json "${argv[@]}"
     grep -qx "faults  *1 crash" stdout
   done
-  exits 0 "$ORDAIN" run s.json --seed 1 --format json
+  exits 4 "$ORDAIN" run s.json --seed 1 --format json
   holds "r['faults'] == {'crash': 1, 'drop': 0}"
 }
 
@@ -317,7 +314,8 @@ case_order_of_choices() {
   for choices in '[7, 8], 9' '9, [7, 8]'; do
     story ring_store '{"after": "2s", "get": "x"}, {"put": {"x": 1}},
       {"get": "x", "expect": {"any": ['"$choices"']}}'
-    exits 0 "$ORDAIN" run s.json --set '/clients={"count": 1, "operations": 6, "keys": 1}'
+    exits 4 "$ORDAIN" run s.json --set '/clients={"count": 1, "operations": 6, "keys": 1}'
+    grep -q '^excused' stdout
   done
 }
 

@@ -34,7 +34,8 @@ case_servers() {
   protocol=2pc ends 2 '"transaction": {"write": {"x": 1, "y": 2}}, "to": "n3"' \
     '"never": {"fact": "votes_requested", "where": {"participants": true}}'
   prints 'a list such as'
-  protocol=2pc ends 0 '"transaction": {"write": {"x": 1, "y": 2}}, "to": "n3"' \
+  protocol=2pc keys='"expect": {"blocked": true},' ends 0 \
+    '"transaction": {"write": {"x": 1, "y": 2}}, "to": "n3"' \
     '"when": {"fact": "votes_requested", "where": {"participants": 3}}, "crash": "n3"'
   ends 2 '"put": {"x": "red"}' '"never": {"fact": "voted", "where": {"candidate": 3}}'
   prints 'did you mean "n3"?'
@@ -67,14 +68,14 @@ case_other_types_are_refused() {
   prints 'did you mean "put"?'
   ends 2 '"put": {"x": "red"}' \
     '"never": {"sent": "AppendEntries", "where": {"entries": {"term": 1}}}'
-  ends 0 '"put": {"x": "red"}' '"never": {"sent": "AppendEntries", "where": {"entries": ["red"]}}'
+  ends 4 '"put": {"x": "red"}' '"never": {"sent": "AppendEntries", "where": {"entries": ["red"]}}'
   prints 'cannot check'
   protocol=paxos ends 2 '"propose": "red", "to": "n1"' \
     '"never": {"sent": "Prepare", "where": {"ballot": 1}}'
   prints '"1.n1"'
 }
 
-# A hash is not the value, and never warns of a condition that no record in a payload meets.
+# A hash is not the value, and a `never` is undecided with a condition that no record in a payload meets.
 case_hashes_and_payloads() {
   protocol=multi_paxos ends 2 '"put": {"x": "red"}' \
     '"never": {"fact": "chosen", "where": {"value": "red"}}'
@@ -83,10 +84,10 @@ case_hashes_and_payloads() {
   prints 'is a hash'
   protocol=multi_paxos ends 2 '"put": {"x": 0}' '"never": {"fact": "chosen", "where": {"value": 0}}'
   prints 'is a hash'
-  protocol=2pc ends 0 '"put": {"x": 1}' \
+  protocol=2pc ends 4 '"put": {"x": 1}' \
     '"never": {"sent": "Execute", "where": {"parts": {"key": "x"}}}'
   prints 'cannot match'
-  ends 0 '"put": {"x": 1}' \
+  ends 4 '"put": {"x": 1}' \
     '"never": {"sent": "AppendEntries", "where": {"entries": [{"leader_commit": 1}]}}'
   prints 'cannot check'
   ends 1 '"put": {"x": 1}' '"never": {"sent": "AppendEntries", "where": {"entries": {"!=": []}}}'
@@ -121,10 +122,10 @@ case_reporters() {
 
 # A list of faults takes both the stored numbers and the printed names.
 case_faults_keep_stored_numbers() {
-  protocol=2pc keys='"faults": [{"when": {"fact": "votes_requested", "where": {"txn": 65536, "participants": 3}}, "crash": "n1"}],' \
+  protocol=2pc keys='"expect": {"blocked": true}, "faults": [{"when": {"fact": "votes_requested", "where": {"txn": 65536, "participants": 3}}, "crash": "n1"}],' \
     ends 0 '"transaction": {"write": {"x": 1, "y": 2}}, "to": "n3"'
   prints 'n1 crashes'
-  protocol=2pc keys='"faults": [{"when": {"fact": "votes_requested", "where": {"txn": "t1", "participants": ["n1", "n2"]}}, "crash": "n1"}],' \
+  protocol=2pc keys='"expect": {"blocked": true}, "faults": [{"when": {"fact": "votes_requested", "where": {"txn": "t1", "participants": ["n1", "n2"]}}, "crash": "n1"}],' \
     ends 0 '"transaction": {"write": {"x": 1, "y": 2}}, "to": "n3"'
   prints 'n1 crashes'
 }

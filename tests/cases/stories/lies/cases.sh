@@ -27,8 +27,8 @@ case_refused() {
 case_never_told() {
   with_lie 4 from=n2
   prints 'n2 is honest; add {"byzantine": "n2"} first'
-  with_lie 0 'where={"term": 9}'
-  prints 'this lie changed nothing in this run: it selected no message'
+  with_lie 4 'where={"term": 9}'
+  prints 'was not exercised: it selected no message'
   with_lie 4 'set={"entries.0.command.valeu": 1}'
   prints 'AppendEntries.entries.0.command has no field "valeu"'
 }
@@ -116,7 +116,7 @@ case_late_liar_within_max_down() {
   echo '{"protocol": "pbft", "nodes": 4, "clients": {"count": 1}, "duration": "100ms", "max_down": 1,
     "faults": [{"at": "10ms", "crash": "n2", "for": "40ms"},
       {"at": "20ms", "byzantine": "n3"}]}' >pbft.json
-  exits 0 "$ORDAIN" run pbft.json --format json
+  exits 4 "$ORDAIN" run pbft.json --format json
   holds 'r["faults"]["crash"] == 1 and "byzantine" not in r["faults"]'
   exits 0 "$ORDAIN" run pbft.json --set /faults/1/at=90ms --format json
   holds 'r["faults"]["byzantine"] == 1'

@@ -85,7 +85,8 @@ case_set_in_a_fact() {
       "\"expect\": {\"fact\": \"votes_requested\", \"where\": {\"participants\": ${pair#* }}}"
   done
   when='{"fact": "votes_requested", "where": {"participants": {"contains": "n2"}}}'
-  protocol=2pc keys="\"faults\": [{\"when\": $when, \"crash\": \"n1\"}]," ends 0 "$transaction"
+  keys='"expect": {"blocked": true},'"\"faults\": [{\"when\": $when, \"crash\": \"n1\"}],"
+  protocol=2pc ends 0 "$transaction"
   prints 'n1 crashes'
 }
 
@@ -131,29 +132,28 @@ case_nearest_event() {
   prints 'no event of that type'
 }
 
-# A pattern that cannot match keeps its status, and gets a warning.
+# A pattern that cannot match is undecided, and `validate` refuses it.
 case_impossible_patterns() {
   for pattern in '"fact": "elected", "node": "crashed"' '"fact": "elected", "node": "any_client"' \
     '"fact": "elected", "where": {"term": {">": 3, "<": 4}}' '"state": {"current_term": {"<": 0}}' \
     '"sent": "AppendEntries", "node": "n1", "from": "n2"' \
     '"state": {"role": "leader"}, "node": "any_client"' \
     '"state": {"role": {"=": "leader", "!=": "leader"}}'; do
-    ends 0 "$put" "\"never\": {$pattern}, \"for\": \"1s\""
+    ends 4 "$put" "\"never\": {$pattern}, \"for\": \"1s\""
     prints 'cannot match'
-    prints 'line 3 was not exercised'
+    prints 'was not exercised: its pattern cannot match'
+    exits 2 "$ORDAIN" validate s.json
   done
   ends 1 "$put" '"expect": {"sent": "AppendEntries", "where": {"entries": [{"trem": 1}]}}'
   prints 'did you mean "term"?'
-  ends 0 "$put" '"never": {"sent": "AppendEntries", "where": {"entries": [{"<": "a"}]}}'
-  prints 'line 3 was not exercised'
+  ends 4 "$put" '"never": {"sent": "AppendEntries", "where": {"entries": [{"<": "a"}]}}'
+  prints 'was not exercised: its pattern cannot match'
   quietly 0 "$put" '"never": {"fact": "elected", "where": {"term": {">": 3, "<": 6, "!=": 4}}}'
 }
 
-# A required "never" that cannot match is undecided. The negation of a contradiction can match.
+# A required "never" that cannot match is undecided.
 case_impossible_requirement() {
   ends 4 "$put" '"never": {"fact": "elected", "where": {"term": {"<": 0}}}, "required": true'
-  ends 0 "$put" '"get": "x"' \
-    '"never": {"fact": "elected", "where": {"term": {"!=": {"<": 0}}}}, "required": true'
   ends 2 '"never": {"fact": "elected", "required": true}'
   prints 'move it beside'
 }
@@ -161,7 +161,7 @@ case_impossible_requirement() {
 # required WHERE: prints an entry that forbids such an AppendEntries.
 required() { echo "\"never\": {\"sent\": \"AppendEntries\", \"where\": $1}, \"required\": true"; }
 
-# A required "never" whose condition does not fit the message is undecided, unless it is negated.
+# A required "never" whose condition does not fit the message is undecided.
 case_requirement_that_does_not_fit() {
   for where in '{"entries": [{"trem": 1}]}' '{"entries": [{"command": {"kye": "x"}}]}' \
     '{"entries": [{"term": {"<": "a"}}]}' '{"entries": [{"term": true}]}' \
@@ -169,8 +169,8 @@ case_requirement_that_does_not_fit() {
     ends 4 "$put" "$(required "$where")"
     prints 'cannot match'
   done
-  ends 0 "$put" "$(required '{"term": 99, "entries": {"!=": [{"trem": 1}]}}')"
-  ends 0 "$put" "$(required '{"term": 99, "entries": [{"term": {"!=": true}}]}')"
+  ends 4 "$put" "$(required '{"term": 99, "entries": {"!=": [{"trem": 1}]}}')"
+  prints 'cannot check'
 }
 
 # The manual's forms of a condition get no warning, also inside a payload or a signature.
@@ -196,7 +196,7 @@ case_any_is_a_server() {
     '"expect": {"sent": "Prepare", "to": "any"}'
   for pattern in '"sent": "Reply", "from": "old", "to": "any"' '"received": "Reply", "node": "n1"' \
     '"sent": "AppendEntries", "to": "c1"'; do
-    ends 0 "$put" "\"never\": {$pattern}"
+    ends 4 "$put" "\"never\": {$pattern}"
     prints 'none of its receivers handles'
   done
   quietly 1 "$put" '"never": {"sent": "Reply", "to": "any_client"}'
@@ -242,16 +242,16 @@ case_same_on_one_server() {
   ends 4 "$put" "\"expect\": {$same, \"node\": [\"old\", \"leader\"]}, \"required\": true"
   ends 1 "$put" "\"expect\": {$same, \"node\": [\"n1\", \"follower\"]}"
   for verb in expect never; do
-    ends 0 "$put" '"crash": ["n1", "n2"]' "\"$verb\": {$same}"
+    ends 4 "$put" '"crash": ["n1", "n2"]' "\"$verb\": {$same}"
     prints 'no two servers to compare'
   done
 }
 
-# A role that means fewer servers than it seems to gets a warning, and a report names its server.
+# A role that means fewer servers than it seems to is undecided, and a report names its server.
 case_misleading_roles() {
-  ends 0 "$put" '"expect": {"state": {"role": "follower"}, "node": ["follower", "follower"]}'
+  ends 4 "$put" '"expect": {"state": {"role": "follower"}, "node": ["follower", "follower"]}'
   prints 'one server satisfies each "follower"'
-  ends 0 "$put" '"get": "x"' '"never": {"fact": "voted", "where": {"candidate": "follower"}}'
+  ends 4 "$put" '"get": "x"' '"never": {"fact": "voted", "where": {"candidate": "follower"}}'
   prints 'one random choice'
   ends 1 "$put" '"partition": {"isolate": "leader"}' \
     '"never": {"state": {"leader": {"!=": "leader"}}, "node": "leader"}'

@@ -130,10 +130,11 @@ case_manual() {
 
 # An expectation that an expected violation leaves unchecked is named, and a checked one is not.
 case_expectation_after_a_violation() {
-  exits 0 "$ORDAIN" run 3pc/split_brain \
+  exits 4 "$ORDAIN" run 3pc/split_brain \
     --set '/events/2={"expect": {"fact": "voted"}, "since": "start"}' \
     --set '/events/-={"expect": {"fact": "decided", "node": "n2", "where": {"outcome": "commit"}}}'
-  test "$(cat stdout stderr | tr -s ' \n' ' ' | grep -o 'expectation was not checked' | wc -l)" = 1
+  tr -s ' \n' ' ' <stdout | grep -q 'UNDECIDED: [^;]*decided[^;]* was not exercised'
+  ! grep -q 'either' stdout || fail 'a checked expectation is named'
 }
 
 # Bad input gets its line, what is allowed and status 2.

@@ -2,15 +2,16 @@
 . "$CASES/prelude.sh"
 . "$CASES/stories/stories/story.sh"
 
-# outcomes FILE OUTCOME...: the run passes with these outcomes, and remarks on any gap.
+# outcomes FILE OUTCOME...: the run has these outcomes. An idle entry leaves it undecided, unless
+# the run is disturbed.
 outcomes() {
-  exits 0 "$ORDAIN" run "$1" --seed 1 --format json
+  local wanted=0
+  if [[ $* == *not_exercised* ]] && ! grep -q disturbed "$1"; then wanted=4; fi
+  exits "$wanted" "$ORDAIN" run "$1" --seed 1 --format json
   holds "[e['outcome'] for e in r['account']] == '${*:2}'.split()"
-  holds 'any(e["rule"] == "account" for e in r["reasons"]) ==
-    any(e["outcome"] in ("in_part", "not_exercised", "excused") for e in r["account"])'
 }
 
-# A story that goes as written has its evidence in JSON, and no remark.
+# A story that goes as written has its evidence in JSON, and no row.
 case_quiet() {
   story '"drop": {"message": "AppendEntries", "first": 2}' '"put": {"x": 1}, "expect": "ok"' \
     '"at": "2s", "crash": "n3"' '"never": {"fact": "elected", "nth": 9}, "for": "1s"'
@@ -30,16 +31,16 @@ case_nobody_paused() {
   outcomes s.json held held held
 }
 
-# Every command names a fault that selects no message.
+# A fault that selects no message leaves every command undecided.
 case_reversed_drop() {
   outcomes reversed_drop.json not_exercised held
   for command in run fuzz; do
-    exits 0 "$ORDAIN" $command reversed_drop.json --runs 4
-    prints '; line 2 was not exercised'; prints 'it selected no message'
+    exits 4 "$ORDAIN" $command reversed_drop.json --runs 4
+    prints 'was not exercised in any run: it selected no message'
   done
-  exits 0 "$ORDAIN" run reversed_drop.json --runs 4 --format json
+  exits 4 "$ORDAIN" run reversed_drop.json --runs 4 --format json
   holds 'r["story"]["runs_as_written"] == 4' # by rule 2, such a fault has happened
-  exits 0 "$ORDAIN" explore reversed_drop.json --faults 1 --quiet; prints 'line 2 was not exercised'
+  exits 4 "$ORDAIN" explore reversed_drop.json --faults 1 --quiet; prints 'was not exercised'
 }
 
 # A campaign counts the runs in which a fault was idle, however it is split.
@@ -47,15 +48,15 @@ case_some_seeds() {
   story '"put": {"x": 1}' '"drop": {"message": "AppendEntries", "from": "n1"}, "for": "100ms"'
   idle=0
   for seed in {1..8}; do
-    exits 0 "$ORDAIN" run s.json --seed "$seed"
-    ! grep -q '^PASSED.*line 3 was not exercised' stdout || idle=$((idle + 1))
+    exits 0,4 "$ORDAIN" run s.json --seed "$seed"
+    ((status == 0)) || idle=$((idle + 1))
   done
   exits 0 "$ORDAIN" run s.json --seeds 1..8 --jobs 2
-  prints 'line 3 was not exercised in some runs'; prints "not exercised in $idle runs"
+  prints "not exercised in $idle runs"
   fuzz=("$ORDAIN" fuzz s.json --strategy random --format json)
   exits 0 "${fuzz[@]}" --runs 8
   same="r['scenarios'][0]['account'] == $(value 'r["scenarios"][0]["account"]')"
-  exits 0 "${fuzz[@]}" --runs 3 --resume state
+  exits 0,4 "${fuzz[@]}" --runs 3 --resume state
   exits 0 "${fuzz[@]}" --runs 8 --resume state; holds "$same"
   for shard in 0 1; do exits 0 "${fuzz[@]}" --runs 8 --shard $shard/2 --report reports/; done
   exits 0 "$ORDAIN" merge reports --format json; holds "$same"
@@ -100,14 +101,14 @@ case_crash_of_crashed() {
   outcomes s.json held held not_exercised in_part
 }
 
-# `fuzz` shows the loss that breaks a required expectation, and warns of a story as `run` does.
+# `fuzz` shows the loss that breaks a required expectation, and names a mistake as `run` does.
 case_fuzz_explains() {
   protocol=2pc story '"transaction": {"write": {"x": 1, "y": 2}}' \
     '"never": {"fact": "in_doubt"}, "for": "1s", "required": true'
   exits 1 "$ORDAIN" fuzz s.json --nemesis auto --runs 4; prints 'lost Prepare to n2'
   exits 0 "$ORDAIN" shrink ordain-failures/s-story-*[0-9a-f].json; prints 'without the other faults'
   story '"put": {"x": 1}' '"never": {"fact": "elected", "where": {"term": {">": 3, "<": 2}}}'
-  exits 0 "$ORDAIN" fuzz s.json --runs 2; grep 'cannot match' stderr
+  exits 4 "$ORDAIN" fuzz s.json --runs 2; prints 'cannot match'
 }
 
 # A Byzantine server counts only if it deviates.
@@ -120,12 +121,10 @@ case_byzantine() {
   outcomes s.json in_part held held
 }
 
-# A `drop` of a Byzantine server's messages is its omission. Even an obedient one changes the checks.
+# A `drop` of a Byzantine server's messages is its omission.
 case_silent_byzantine() {
   story '"byzantine": "n1"' '"drop": {"from": "n1"}' '"put": {"x": 1}'
   outcomes s.json held held held
-  ends 0 '"byzantine": "n1"' '"put": {"x": 1}'
-  [ ! -s stderr ]
 }
 
 # A `link` needs a message in its own direction while it lasts.
@@ -136,14 +135,16 @@ case_idle_link() {
   outcomes s.json not_exercised held held not_exercised held
 }
 
-# A pass by an expected violation names the expectations that the run did not reach.
+# An expected violation may precede a fault, but not an expectation.
 case_expected_violation() {
-  keys='"expect": {"violates": "story"},' ends 0 '"get": "x", "expect": 1' '"wait": "1s"' \
+  keys='"expect": {"violates": "story"},' ends 4 '"get": "x", "expect": 1' '"wait": "1s"' \
     '"get": "y", "expect": 1'
-  prints 'as the scenario expects; line 4 was not exercised'
+  prints 'line 4 (get y) was not exercised'
   for command in run fuzz; do
-    exits 0 "$ORDAIN" $command s.json --runs 2; prints '; line 4 was not exercised'
+    exits 4 "$ORDAIN" $command s.json --runs 2; prints 'line 4 (get y) was not exercised in any run'
   done
+  keys='"expect": {"violates": "story"}, "faults": [{"at": "9s", "crash": "n2"}],' \
+    ends 0 '"get": "x", "expect": 1' '"crash": "n1"'
 }
 
 # An expectation that was met in part counts among the runs in which it held.
@@ -169,7 +170,7 @@ case_skipped() {
 # `explore` names the first placement that breaks an expectation, and fails there if it is required.
 case_never_in_doubt() {
   explore=("$ORDAIN" explore never_in_doubt.json --faults 1 --seed 1)
-  exits 0 "${explore[@]}"; prints 'line 3 were excused in some runs'; prints 'first broken by'
+  exits 0 "${explore[@]}"; prints 'first broken by'
   exits 0 "${explore[@]}" --format json
   first=$(value 'r["account"][1]["outcomes"][-1]["faults"]')
   exits 1 "${explore[@]}" --set /events/1/required=true --save-repro r.json --format json
@@ -204,7 +205,7 @@ case_required() {
   exits 4 "$ORDAIN" run never_at_the_top.json --set /events/0/required=true
   keys='"continuation": {"events": [{"at": "900ms", "crash": "all"}]},' ends 1 '"put": {"x": 1}' "$get"
   keys='"continuation": {"events": [{"at": "900ms", "put": {"x": 2}}]},' ends 0 '"put": {"x": 1}' "$get"
-  prints '; line 3 was excused'
+  prints 'excused line 3'
 }
 
 # Only an expectation can be required.
@@ -224,28 +225,29 @@ case_idle_vote_no() {
   done
   protocol=2pc
   story '"vote_no": "n3"' "$write"
-  exits 0 "$ORDAIN" run s.json
-  prints '; line 2 was not exercised'; prints 'n3 had no vote to change'
+  exits 4 "$ORDAIN" run s.json
+  prints 'was not exercised: n3 had no vote to change'
   story '"vote_no": "n2"' '"crash": "n2"' '"restart": "n2"' '"vote_no": "n2"' "$write"
   outcomes s.json not_exercised held held held held
-  exits 0 "$ORDAIN" run s.json --seed 1
+  exits 4 "$ORDAIN" run s.json --seed 1
   prints 'a later entry repeated it'
   story '"vote_no": "n3"' "$write"', "expect": "aborted"'
   exits 1 "$ORDAIN" run s.json --seed 1
   prints 'n3 had no vote to change'
 }
 
-# The result line of a single run names an expectation that its faults have excused.
+# The report of a single disturbed run names an expectation that its faults have excused.
 case_excused_in_one_run() {
   story '"put": {"x": 1}' '"get": "x", "expect": 2'
   exits 0 "$ORDAIN" run s.json --faults partition,loss --seed 3
-  prints 'PASSED: no property is violated; line 3 was excused'
+  prints 'excused line 3'
 }
 
 # A later entry keeps its server outside the cluster, so an earlier one for that server gets a warning.
 case_not_joined_yet() {
   warns() {
-    ends 0 "${@:2}"
+    story "${@:2}"
+    exits 0,4 "$ORDAIN" run s.json
     [[ $(grep -c 'has not joined yet' stderr) == "$1" ]] || fail "not $1 warnings for: ${*:2}"
   }
   warns 1 '"transfer": "n3"' '"learner": "n3"'

@@ -62,6 +62,6 @@ case_own_result() {
 
 # The liveness check does not blame correct code for a job that the story has not submitted.
 case_unsubmitted_job() {
-  exits 4 "$ORDAIN" run another_jobs_result.json --set /liveness=true --duration 2s
+  exits 4 "$ORDAIN" run another_jobs_result.json --set /liveness=true --duration 2s --set 'faults=[]'
   exits 4 "$ORDAIN" run words.json --set /events/0/at=5s --set /liveness=true --duration 1s
 }

@@ -97,10 +97,10 @@ case_background() { # slow
 case_background_transactions() {
   keys='"clients": {"count": 2, "operations": 30, "keys": 2},'
   write='"at": "8s", "put": {"y": 1}' read='"transaction": {"read": ["x", "y"]}'
-  protocol=2pc ends 0 "$write" "$read"', "expect": {"x": 1, "y": 1}'
+  protocol=2pc ends 4 "$write" "$read"', "expect": {"x": 1, "y": 1}'
   prints "after a background client's write"
   protocol=2pc ends 1 "$write" "$read"', "expect": {"x": 1, "y": 2}'
-  keys='"clients": {"count": 1, "operations": 1},' protocol=paxos ends 0 \
+  keys='"clients": {"count": 1, "operations": 1},' protocol=paxos ends 4 \
     '"at": "2s", "propose": "red", "expect": "red"'
   prints 'excused line 2'
 }
