@@ -30,6 +30,9 @@ or_refused() {
   exit 0
 }
 
+# run_of REPRO...: prints the repros without their key "repro", which describes other runs too.
+run_of() { sed '/^  "repro": {$/,/^  }/d' "$@"; }
+
 # value EXPRESSION prints a Python expression; holds EXPRESSION requires it to be true.
 # `r` is the JSON object in `stdout`, and trace(FILE) is the list of events in an .ndjson file.
 value() {

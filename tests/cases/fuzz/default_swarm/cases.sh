@@ -24,7 +24,7 @@ case_brings_clients() {
 case_finds_mutants() { # slow
   exits 1 "$ORDAIN" fuzz clients.json --set /protocol=cas_paxos --set '/mutants=["cp.local_read"]' \
     --runs 10 --jobs 1 --shrink-replays 20
-  if grep -q '"default"' ordain-failures/*.json; then fail "a repro names the default swarm"; fi
+  if grep -q '"default"' <(run_of ordain-failures/*.json); then fail "a repro names the default swarm"; fi
   for f in ordain-failures/*.json; do exits 0,1 "$ORDAIN" replay "$f"; done
 }
 

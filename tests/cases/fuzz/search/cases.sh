@@ -134,7 +134,7 @@ case_aimed_failure_is_the_same_everywhere() { # slow
   exits 1 "$ORDAIN" merge reports --no-shrink --format json
   [[ $(found) == "$whole" ]]
   repro=$(value "r['failures'][0]['repro']")
-  grep -q '"when"' "$repro"
+  grep -q '"when"' <(run_of "$repro")
   exits 0 "$ORDAIN" replay "$repro"
   exits 0,1 "$ORDAIN" shrink "$repro" --out small.json
   exits 0 "$ORDAIN" replay small.json

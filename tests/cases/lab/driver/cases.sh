@@ -82,7 +82,8 @@ case_open_deadline() { # slow cpu=60
     >lab/node.py
   exits 0 "$ORDAIN" shrink lab/scenarios/participants_crash.json --replays 2 --out small.json \
     --driver lab/driver.py --bin python3 lab/node.py
-  exits 0 "$ORDAIN" replay small.json --set duration=310ms --expect-pass --driver lab/driver.py \
+  sed -i 's/^  "duration": .*/  "duration": "310ms",/' small.json  # --set would cut the lab's run too
+  exits 0 "$ORDAIN" replay small.json --expect-pass --driver lab/driver.py \
     --bin python3 lab/good.py
 }
 
@@ -95,7 +96,7 @@ case_needed_faults_stay() { # slow cpu=30
   for pauses in 1 0; do
     sed 's/self.load("value")/-1/' node.py >work/node.py
     drives 0 shrink store/crash.json --out small.json --replays 12
-    [[ $(grep -c '"pause":' small.json) == "$pauses" ]] || fail "not $pauses pauses"
+    [[ $(grep -c '"pause":' <(run_of small.json)) == "$pauses" ]] || fail "not $pauses pauses"
     cp node.py work
     drives 0,4 replay small.json --expect-pass
     sed -i 's/"nodes": 2/&, "keep_faults": [1]/' store/crash.json

@@ -55,9 +55,9 @@ case_kept_faults() {
       --set "/keep_faults=$2" --replays 40 --out small.json
   }
   shrinks 0 '[77]'
-  grep -qF "${idle#*=}" small.json
+  grep -qF "${idle#*=}" <(run_of small.json)
   shrinks 0 '[]'
-  if grep -q '"1us"' small.json; then fail 'the pause has stayed'; fi
+  if grep -q '"1us"' <(run_of small.json); then fail 'the pause has stayed'; fi
   shrinks 2 '[78]'
   grep -q 'no fault has the id 78' stderr
   exits 2 "$ORDAIN" run raft --set 'keep_faults=[99]'

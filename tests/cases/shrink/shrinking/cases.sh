@@ -141,6 +141,6 @@ case_slow_machine() {
 # A fault loses a description that names a server which shrinking has renamed.
 case_renamed_server_in_a_name() {
   exits 0 "$ORDAIN" shrink mutants/three_phase_commit/timeouts --steps 0 --out small.json
-  grep -q '"nodes": [23]' small.json
-  if grep '"name": .*n4' small.json; then fail 'there is no n4'; fi
+  grep -q '"nodes": [23]' <(run_of small.json)
+  if grep '"name": .*n4' <(run_of small.json); then fail 'there is no n4'; fi
 }

@@ -36,7 +36,7 @@ case_words() { # slow cpu=30
   holds '[(e.get("name"), e.get("put") or e["get"], e["client"]) for e in r["events"]]
     == [("close", {"door": "shut"}, "c2"), (None, "door", "c3")]'
   exits 0 "$ORDAIN" replay small.json; prints 'put door = shut'
-  grep -q '"isolate": "leader"' small.story.json
+  grep -q '"isolate": "leader"' <(run_of small.story.json)
   cp small.story.json kept
   exits 0 "$ORDAIN" shrink small.json --replays 5 --out small.json
   cmp kept small.story.json

@@ -41,8 +41,8 @@ case_saved() { # slow
   exits 0 "$ORDAIN" run saved.json --seed 2
   exits 1 "$ORDAIN" run s.json --mutant amnesia_restart --save-repro failure.json
   exits 0,1 "$ORDAIN" shrink failure.json --out shrunk.json
-  grep -q '"disturbed": true' shrunk.json
-  ! grep -q '"every"' shrunk.json || fail 'it must be a workload with plain faults'
+  grep -q '"disturbed": true' <(run_of shrunk.json)
+  ! grep -q '"every"' <(run_of shrunk.json) || fail 'it must be a workload with plain faults'
   exits 0,1 "$ORDAIN" replay --strict shrunk.json --format json
   holds 'r["story"]["disturbed"]'
 }

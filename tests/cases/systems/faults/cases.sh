@@ -57,5 +57,5 @@ case_partial_broadcast() { # slow
     --no-shrink --jobs 1 --format json # control
   exits 1 "$ORDAIN" fuzz partial_broadcast.json --runs 1500 --until-failure --jobs 1
   grep -q 'crashes.* never reach' stdout
-  grep -q unsent_to ordain-failures/*.json
+  grep -q unsent_to <(run_of ordain-failures/*.json)
 }

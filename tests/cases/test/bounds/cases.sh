@@ -40,7 +40,7 @@ case_other_violation_first() { # slow cpu=60
   holds '[v["property"] for v in r["violations"]] == ["no_crash"]'
   exits 0 "$ORDAIN" shrink repro.json --out small.json --replays 10 "${node[@]}" crashes
   [[ -s small.json ]]
-  ! grep '"bounds"' small.json || fail 'the shrunk run keeps the bounds'
+  ! grep '"bounds"' <(run_of small.json) || fail 'the shrunk run keeps the bounds'
 }
 
 # A missed bound is not shrunk.

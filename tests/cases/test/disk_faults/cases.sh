@@ -61,8 +61,8 @@ case_cut_write_shrinks() {
   exits 1 "$ORDAIN" test --cluster cluster.json --var mode=torn_log --nemesis kill --jobs 1 \
     --out out
   repro=$(ls out/*.json | grep -v original)
-  [[ $(grep -c '"kill"' "$repro") == 1 ]] || fail 'not shrunk'
-  grep -q kept_pages "$repro"
+  [[ $(grep -c '"kill"' <(run_of "$repro")) == 1 ]] || fail 'not shrunk'
+  grep -q kept_pages <(run_of "$repro")
   exits 0 "$ORDAIN" replay "$repro" --cluster cluster.json --var mode=torn_log
   said 'digest is the same'
   said 'killed while writing to data'; said 'cut a write to data at offset'
@@ -160,8 +160,8 @@ case_damage_shrinks() { # slow
     --out out
   said 'needs .*one bitflip fault'
   repro=$(ls out/*.json | grep -v original)
-  grep -q '"damage"' "$repro" || fail 'no damage'
-  if grep -q '"stuck"' "$repro"; then fail 'not shrunk'; fi
+  grep -q '"damage"' <(run_of "$repro") || fail 'no damage'
+  if grep -q '"stuck"' <(run_of "$repro"); then fail 'not shrunk'; fi
   exits 0 "$ORDAIN" replay "$repro" --cluster cluster.json; said 'flips a bit of data'
   said 'digest is the same'
 }

@@ -178,7 +178,7 @@ case_story_finds_lost_write() { # slow
   bug=forgetful exits 1 on_story run lin-kv
   says 'get x -> red from n0'
   bug=forgetful exits 0 on_story shrink lin-kv --out small.json
-  if grep -q '"y"' small.json; then fail "the needless get is kept"; fi
+  if grep -q '"y"' <(run_of small.json); then fail "the needless get is kept"; fi
 }
 
 # `explore` injects the faults that the scenario lists: this store survives no restart.

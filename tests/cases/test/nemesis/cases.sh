@@ -36,7 +36,7 @@ case_healing() {
 case_torn_append() { # slow
   . ./setup.sh
   probe 1 --nemesis power-loss --var symptom=torn --time-limit 6 --test-count 10 --out found
-  grep -q tearable found/*[0-9a-f].json
+  grep -q tearable <(run_of found/*[0-9a-f].json)
 }
 
 # auto restarts a server without state if its file does, and a pass names the untried faults.

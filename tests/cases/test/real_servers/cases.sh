@@ -286,7 +286,7 @@ case_shrinking_keeps_restarts() { # slow
   cluster_test 1 --no-store \
     --set '/faults=[{"at": "900ms", "kill": "db1"}, {"at": "1.5s", "restart": "db1"}]' --out found \
     --format json
-  grep -q '"restart": "db1"' "$(value "r['repro']")"
+  grep -q '"restart": "db1"' <(run_of "$(value "r['repro']")")
 }
 
 # An undecided history names the server that was still restarting at the final reads.
