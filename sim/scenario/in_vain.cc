@@ -7,6 +7,7 @@
 #include "sim/base/text.h"
 #include "sim/fault/message_fault.h"
 #include "sim/fault/sampled_rules.h"
+#include "sim/run/unused_faults.h"
 #include "sim/scenario/always_checked.h"
 #include "sim/scenario/independent_groups.h"
 #include "sim/scenario/reading.h"
@@ -53,7 +54,7 @@ std::string unreached_stall_text(const StallSite& site) {
 // Programs may need no message to serve their clients, and a partition tests just that.
 bool has_effect(const StruckFault& fault, const Scenario& scenario) {
   const bool has_programs = scenario.nodes.subject() != TestSubject::protocol;
-  return fault.changed && (!fault.met_no_message || has_programs);
+  return fault.changed && !fault.met_no_work && (!fault.met_no_message || has_programs);
 }
 
 // Why the rule changed nothing in this run, or "".
@@ -304,7 +305,17 @@ bool may_be_in_vain(const Scenario& scenario) {
   const auto has_steps = [](const ScenarioGroup& group) {
     return group.unused_steps && !group.unused_steps(group.plan, {}).empty();
   };
-  return std::any_of(scenario.groups.begin(), scenario.groups.end(), has_steps);
+  return may_meet_no_work(scenario) ||
+         std::any_of(scenario.groups.begin(), scenario.groups.end(), has_steps);
+}
+
+bool may_meet_no_work(const Scenario& scenario) {
+  const auto has_any = [](const std::vector<FaultRule>& rules) {
+    return std::any_of(rules.begin(), rules.end(),
+                       [](const FaultRule& rule) { return UnusedFaults::concerns(rule.action); });
+  };
+  return (has_any(scenario.faults) || (scenario.story && has_any(scenario.story->rules))) &&
+         scenario.nodes.subject() == TestSubject::protocol && scenario.repro() == nullptr;
 }
 
 bool is_staged(const Scenario& scenario) {

@@ -21,8 +21,10 @@ class Heeded {
   std::map<std::pair<uint16_t, std::string_view>, std::vector<FactEvent>> facts_;
 };
 
-// Returns whether a run's warnings need a Heeded that has taken its events.
+// Returns whether a run's warnings or its verdict need all of its events.
 bool may_be_in_vain(const Scenario& scenario);
+// Returns whether it has a written fault that UnusedFaults must watch.
+bool may_meet_no_work(const Scenario& scenario);
 
 // Returns a warning for each type of message that a kind of node received and did not handle.
 std::vector<Problem> unhandled_warnings(const UnhandledMessages& unhandled);

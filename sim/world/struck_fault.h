@@ -31,6 +31,7 @@ struct StruckFault {
   std::string obstacle{};          // why a lie left a selected message as it was
   uint64_t messages = 0;           // that it selected and affected
   std::vector<NodeId> deviated{};  // those of a story's Byzantine `nodes` that have misbehaved
+  bool met_no_work = false;        // see unused_faults.h
 };
 
 }  // namespace ordain

@@ -84,21 +84,20 @@ TEST(Run, FitsTheTerminal) {
   }
 }
 
-TEST(Run, WarnsOfWhatItHadNoUseFor) {
-  const auto warning = [](const std::string& setting) {
+TEST(Run, DoesNotPassIfAFaultDidNothing) {
+  const auto said = [](int status, const std::string& setting) {
     const Finished run = ordain({"run", kRaft, "--quiet", "--set", setting});
-    EXPECT_EQ(run.status, 0) << run.err;
-    return run.err;
+    EXPECT_EQ(run.status, status) << run.err;
+    return run.out + run.err;
   };
-  EXPECT_EQ(warning("/nodes=5"), "");
-  EXPECT_TRUE(has(warning(R"(/faults=[{"at":"11s","crash":"n1"}])"),
+  EXPECT_TRUE(has(said(2, R"(/faults=[{"at":"11s","crash":"n1"}])"),
                   "/faults/0: this fault is never injected: faults end at 10s"));
-  EXPECT_TRUE(has(warning(R"(/faults=[{"at":"1s","restart":"n1"}])"),
-                  "/faults/0: this restart changed nothing in this run: the node was up"));
-  EXPECT_TRUE(has(warning(R"(/faults=[{"at":"1s","restart":"crashed"}])"),
-                  "changed nothing in this run: its target matched no node"));
-  const std::string unused = warning(R"(/overrides={"n3>n1#1 drop":1,"n3>n1#999999 drop":1})");
-  EXPECT_TRUE(has(unused, "n3>n1#999999 drop: this run made no choice of that name")) << unused;
+  EXPECT_TRUE(has(said(4, R"(/faults=[{"at":"1s","restart":"n1"}])"),
+                  "/faults/0 (restart) had no effect in this run: the node was up"));
+  EXPECT_TRUE(has(said(4, R"(/faults=[{"at":"1s","restart":"crashed"}])"),
+                  "had no effect in this run: its target matched no node"));
+  const std::string unused = said(4, R"(/overrides={"n3>n1#1 drop":1,"n3>n1#999999 drop":1})");
+  EXPECT_TRUE(has(unused, "n3>n1#999999 drop (override) had no effect")) << unused;
   EXPECT_FALSE(has(unused, "#1 drop")) << unused;
 }
 

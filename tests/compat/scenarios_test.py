@@ -17,6 +17,11 @@ TESTED_FOLDERS = ("groups", "legends", "mapreduce", "multi_paxos", "mutants/*", 
                   "paxos_commit", "pbft", "raft", "rdd", "regressions", "ring_store",
                   "sharded_store", "three_phase_commit", "two_phase_commit")
 
+# These show nothing without a remedy, which their report must name.
+UNDECIDED = {"explore/shard_move": "/expect/blocked=true",
+             "paxos/flp_adversary": "/expect/blocked=true",
+             "legends/cascading_failure_repaired": "correct or remove it"}
+
 
 def released_scenarios():
     """Yields each file's name, as in "0.3/raft/happy", and its bytes."""
@@ -50,13 +55,14 @@ def ordain(text, verb, *flags):
     return done.returncode, " ".join(done.stdout.split())
 
 
-def problem_with(text, remedy):
+def problem_with(name, text, remedy):
     """Returns what is wrong, or None. A scenario with a remedy misses its violation. Its report
     must then name that remedy, and the remedy must work."""
     verb = "replay" if "repro" in json.loads(text) else "run"
     if remedy is None:
         status, report = ordain(text, verb, "--quiet")
-        return report if status != 0 else None
+        advice = UNDECIDED.get(name.partition("/")[2])
+        return None if status == 0 or (status == 4 and advice and advice in report) else report
     status, report = ordain(text, verb)
     advice = "ordain fuzz" if remedy == "fuzz" else f'"{remedy}"'
     if status != 1 or advice not in report:
@@ -81,7 +87,7 @@ def main():
     assert chosen, "no scenario was selected"
     wrong = 0
     for name in chosen:
-        if (problem := problem_with(scenarios[name], remedies.get(name))) is not None:
+        if (problem := problem_with(name, scenarios[name], remedies.get(name))) is not None:
             print(f"WRONG {name}: {problem}", flush=True)
             wrong += 1
     print(f"{len(chosen) - wrong} passed, {wrong} failed")

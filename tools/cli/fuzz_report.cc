@@ -12,6 +12,7 @@
 #include "sim/explore/shrink/budget.h"
 #include "sim/scenario/faults/byzantine_properties.h"
 #include "sim/scenario/in_vain.h"
+#include "sim/scenario/swarm/setting_times.h"
 #include "tools/api/save_failures.h"
 #include "tools/cli/campaign_end.h"
 #include "tools/cli/reports/checked_text.h"
@@ -162,6 +163,16 @@ std::string nondeterminism_rows(const ScenarioOutcome& outcome, const Palette& p
   return out;
 }
 
+// A scenario need not have faults, or long ones, but a pass then shows less.
+std::string missing_faults_row(const Scenario& scenario, const ScenarioOutcome& outcome,
+                               const Palette& palette) {
+  if (scenario.nodes.subject() != TestSubject::protocol || !outcome.as_expected) return "";
+  if (!is_sampled(scenario) && outcome.evidence.faults.empty() && !has_uncounted_faults(scenario))
+    return labelled(palette, "faults", "the scenario has none; try --faults auto");
+  const SettingTime* time = setting_beyond_faults(scenario);
+  return time == nullptr ? "" : labelled(palette, "faults", "none outlasted " + time->text());
+}
+
 std::string scenario_text(const FuzzReport& report, size_t i, const Palette& palette) {
   const ScenarioOutcome& outcome = report.outcome.scenarios[i];
   const Scenario& scenario = report.scenarios[i].scenario;
@@ -186,9 +197,7 @@ std::string scenario_text(const FuzzReport& report, size_t i, const Palette& pal
   out += unchecked_row(switched_off_properties(scenario, report.registry), palette);
   out += one_size_row(report.scenarios, report.outcome, i, palette);
   out += evidence_text(outcome.evidence, outcome.runs, outcome.probes, palette);
-  if (scenario.nodes.subject() == TestSubject::protocol && !is_sampled(scenario) &&
-      outcome.evidence.faults.empty() && !has_uncounted_faults(scenario))
-    out += labelled(palette, "faults", "the scenario has none; try --faults auto");
+  out += missing_faults_row(scenario, outcome, palette);
   if (!outcome.unreached.empty()) out += labelled(palette, "reach", reach_text(outcome));
   return out;
 }

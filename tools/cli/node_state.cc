@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/base/typed_number.h"
 #include "tools/api/inspect.h"
+#include "tools/cli/reports/result_line.h"
 #include "tools/cli/state_text.h"
 #include "tools/files/program_folder.h"
 #include "tools/process/interrupt.h"
@@ -65,12 +66,15 @@ Report state_report(const PreparedRun& prepared, const StateOptions& options,
     }
     export_program_folders({{names.node(state.node), state.folder}}, options.folder);
   }
-  return make_report(output, whole == nullptr ? 0 : static_cast<int>(whole->status()),
-                     {[&] {
-                        return state_text(state, scenario, scenario.seed, names, output.palette(),
-                                          before.get());
-                      },
-                      [&] { return state_json(state, scenario, scenario.seed, names); }});
+  Report out = make_report(output, whole == nullptr ? 0 : static_cast<int>(whole->status()),
+                           {[&] {
+                              return state_text(state, scenario, scenario.seed, names,
+                                                output.palette(), before.get());
+                            },
+                            [&] { return state_json(state, scenario, scenario.seed, names); }});
+  if (whole != nullptr && whole->status() == api::Status::undecided)
+    out.after.emplace_back(status_line(whole->status(), whole->summary, output.palette()));
+  return out;
 }
 
 }  // namespace ordain::cli

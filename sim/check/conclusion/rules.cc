@@ -164,8 +164,9 @@ std::string story(const RuleInput& in) {
   if (labels.empty()) return "";
   return (labels.size() == 1 ? "the expectation of " : "the expectations of ") +
          join(labels, ", ") + " held in no run" +
-         (sum.disturbed == sum.runs ? ", and every run was disturbed; try fewer faults, or `fuzz`"
-                                    : "");
+         (sum.disturbed == sum.runs
+              ? ", and every run was disturbed; a campaign of `fuzz` also has undisturbed runs"
+              : "; try more runs");
 }
 
 using Id = VerdictRule;

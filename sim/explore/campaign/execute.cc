@@ -5,6 +5,8 @@
 #include "sim/explore/campaign/activity.h"
 #include "sim/explore/strategy/guide.h"
 #include "sim/platform/run_ahead.h"
+#include "sim/run/unused_faults.h"
+#include "sim/scenario/in_vain.h"
 
 namespace ordain {
 namespace {
@@ -27,6 +29,21 @@ size_t show_events(Trace& trace, size_t seen, const Scenario& sampled, const Run
 RunSpec& with_observers(RunSpec& spec, Activity& activity) {
   activity.watch(spec);
   return spec;
+}
+
+// Tracing slows a run down, so only a written fault is worth it.
+RunResult drive_and_watch_faults(const Scenario& sampled, const RunSpec& spec,
+                                 const RunWatch& watch, const Steering& steering) {
+  if (!may_meet_no_work(sampled)) return drive(sampled, spec, watch, steering);
+  UnusedFaults unused;
+  RunWatch both = watch;
+  both.on_event = [&](const TraceEvent& event, const Scenario& scenario) {
+    unused.take(event);
+    if (watch.on_event) watch.on_event(event, scenario);
+  };
+  RunResult out = drive(sampled, spec, both, steering);
+  unused.mark(out.struck);
+  return out;
 }
 
 JudgedRun judged_run(const Scenario& sampled, RunResult result, const Activity& activity,
@@ -91,7 +108,7 @@ JudgedRun execute(const Scenario& sampled, RunSpec spec, const RunWatch& watch,
   const size_t properties = spec.group().properties.size();
   if (steering.add_listeners) steering.add_listeners(spec);
   spec.group().listeners = spec.group().properties.size() - properties;
-  return judged_run(sampled, drive(sampled, spec, watch, steering), activity,
+  return judged_run(sampled, drive_and_watch_faults(sampled, spec, watch, steering), activity,
                     steering.replaces_faults);
 }
 

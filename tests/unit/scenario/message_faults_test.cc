@@ -211,7 +211,7 @@ TEST_F(SelectedMessages, MistakesAreReported) {
       {R"("at": 0, "pause": "n1", "unsent_to": "n2")", "requires"},
       {R"("drop": "Ack", "from": "n1")", "selected no message"},
       {R"("when": {"sent": "Ack", "from": "n1"}, "crash": "n1")", "no message matched"},
-      {R"("at": "50ms", "crash": "n1", "unsent_to": "n2")", "no such message"}};
+      {R"("at": "50ms", "crash": "n1", "unsent_to": "n2")", "was in flight"}};
   for (const auto& [faults, part] : rows) {
     std::string report;
     try {

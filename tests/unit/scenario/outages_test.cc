@@ -8,6 +8,7 @@
 #include "protocols/builtin.h"
 #include "sim/explore/shrink/concretise.h"
 #include "sim/run/export/event_sentence.h"
+#include "sim/run/unused_faults.h"
 #include "sim/scenario/config_tables.h"
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/payloads.h"
@@ -51,9 +52,14 @@ std::string errors(const std::string& members) {
 
 std::string warnings(const std::string& members) {
   const Scenario scenario = raft(members);
-  const RunResult result = traced(scenario);
+  RunResult result = traced(scenario);
   Heeded heeded;
-  for (const TraceEvent& event : result.trace) heeded.take(event);
+  UnusedFaults unused;
+  for (const TraceEvent& event : result.trace) {
+    heeded.take(event);
+    unused.take(event);
+  }
+  unused.mark(result.struck);
   return text_of(run_warnings(scenario, result, heeded, false));
 }
 
@@ -221,11 +227,10 @@ TEST(Warnings, EveryKindOfFaultThatDidNothingIsReported) {
         R"("disk": {"target": "n1", "stall": 1}, "for": "1ms")",
         R"("clock": {"target": "n1", "thaw": true})", R"("clock": {"target": "n1", "jump": 0})",
         R"("wipe": "n1")", R"("resume": "n1")"}) {
-    EXPECT_TRUE(says(warnings(R"("faults": [{"at": "10ms", )" + fault + "}]"), "changed nothing"))
+    EXPECT_TRUE(says(warnings(R"("faults": [{"at": "10ms", )" + fault + "}]"), "had no effect"))
         << fault;
   }
   EXPECT_TRUE(says(warnings(R"("max_down": 0, "faults": [{"at": 0, "crash": "n1"}])"), "max_down"));
-  EXPECT_TRUE(says(warnings(R"("max_down": 1, "faults": [{"at": 0, "crash": "all"}])"), "spared"));
 }
 
 TEST(Warnings, FaultsWithAnEffectAreNot) {

@@ -25,7 +25,7 @@ case_help_fits() {
 # A campaign opens with the result that its exit status gives, also with --quiet.
 case_fuzz() {
   exits 0 "$ORDAIN" fuzz "$SCENARIOS/ping/happy.json" --runs 20 -q
-  [[ $(<stdout) == 'PASSED: 20 passed, 0 failed; this campaign injected no fault'* ]]
+  [[ $(<stdout) == 'PASSED: 20 passed, 0 failed' ]]
   exits 1 "$ORDAIN" fuzz "$SCENARIOS/ping/corrupted.json" --runs 20 \
     --set '/expect={"verdict":"pass"}'
   head -n 1 stdout | grep -q '^FAILED: 1 distinct failure in 20 runs'

@@ -84,6 +84,9 @@ case_written_fault_never_acts() {
   scenario '"faults": [{"at": "500ms", "heal": "all"}]'
   exits 0 "$ORDAIN" run s.json --seed 1
   grep -q 'this heal had no effect' stderr
+  scenario '"faults": [{"at": "10ms", "link": {"loss": 1}, "for": "1ms"}]'
+  exits 4 "$ORDAIN" fuzz s.json --runs 4 --jobs 1
+  exits 0 "$ORDAIN" fuzz s.json --runs 4 --jobs 1 --set /faults/0/for=400ms
   scenario '"overrides": {"n1>n2#1 drop": 1}'
   exits 0 "$ORDAIN" run s.json --seed 1
   scenario '"overrides": {"n1>n2#9999 drop": 1}'

@@ -159,9 +159,8 @@ case_option_for_nodes() {
   grep -q -- '--set heartbeat=21ms --nodes 2 --duration 1s' stdout
   exits 2 "$ORDAIN" run raft --nodes many
   grep -q -- '--nodes many' stderr
-  exits 0 "$ORDAIN" validate raft --print --set /nodes=7
-  holds "'/nodes' in r['swarm']['config']"
-  grep -q nodes=VALUE stderr
+  exits 2 "$ORDAIN" validate raft --set /nodes=7
+  grep -q -- '--set nodes=7' stderr
 }
 
 # A system's name works with a size that its swarm does not allow for, and a ring uses all servers.
@@ -250,8 +249,8 @@ case_warnings_reach_json() {
   exits 0 "$ORDAIN" run raft/put_crash_get --seed 1 --mutant revote --format json
   holds '["was not detected" in w for w in r["warnings"]] == [True]'
   [[ $(grep -c '^warning: .*was not detected' stderr) == 1 ]]
-  exits 0 "$ORDAIN" run plain.json --seed 1 --loss 1% --set /network/loss=2% --state n1 --format json
-  holds '"is ignored with" in r["warnings"][0]'
+  exits 0 "$ORDAIN" run raft --seed 1 --set heartbeat=120ms --duration 1s --state n1 --format json
+  holds '"does not fit" in r["warnings"][0]'
   exits 0 "$ORDAIN" run plain.json --seed 1 --format json
   holds '"warnings" not in r'
 }

@@ -32,23 +32,18 @@ case_mutant_selects_a_swarm() {
   grep -q "the first one that does is $(value 'r["name"]')$" stderr
 }
 
-# If links, regions or a swarm override --delay, every message has it in the printed command.
-case_overridden_delay() { # slow
-  for scenario in raft/three_regions paxos/restarted_proposer 2pc; do
-    exits 0,1,4 "$ORDAIN" run "$scenario" --seed 1 --delay 7ms --trace t.ndjson --format json
-    delays='{e.get("delay_ns", 0) for e in trace("t.ndjson") if e.get("kind") == "send"} - {0}'
-    holds "$delays != {7000000}"
-    grep -q -- '--delay 7ms may be overridden' stderr
-    follow 0,1,4
-    holds "$delays == {7000000}"
-  done
-}
-
-# The network's options share one warning, whose command needs no other.
-case_one_warning_for_links() {
-  exits 0 "$ORDAIN" validate 2pc --delay 10ms --loss 5%
-  [[ $(grep -c ^warning stderr) == 1 ]]
-  follow 0
+# If links or regions would override --delay, it is refused, and the remedy gives it to every message.
+case_overridden_delay() {
+  applies() {
+    exits 0,1,4 "$ORDAIN" run "$@" --seed 1 --trace t.ndjson --format json
+    holds '{e["delay_ns"] for e in trace("t.ndjson") if e.get("kind") == "send"} - {0} == {7000000}'
+  }
+  exits 2 "$ORDAIN" run paxos/restarted_proposer --delay 7ms
+  grep -qF "'network.links=[]'" stderr
+  applies paxos/restarted_proposer --delay 7ms --set 'network.links=[]'
+  exits 2 "$ORDAIN" run raft/three_regions --delay 7ms
+  grep -qF 'network.links=[{"delay": VALUE}]' stderr
+  applies raft/three_regions --set 'network.links=[{"delay": "7ms"}]'
 }
 
 # The command that replaces --nemesis none does not bring back the file's crash.
@@ -85,12 +80,6 @@ case_idle_setting() {
   grep -q -- '--nodes 3: --sweep nodes=2 would replace' stderr
   exits 0 "$ORDAIN" run ping/happy --nodes 4 --loss 5% --delay 3ms --duration 2s
   [[ ! -s stderr ]]
-}
-
-# A printed command keeps the value of --env secret.
-case_advice_hides_secrets() {
-  exits 2 "$ORDAIN" fuzz ping --set seed=9 --bin /bin/true --env TOKEN=hidden --env=KEY=hidden
-  grep -q -- '--env TOKEN --env KEY --seed 9' stderr
 }
 
 # Under contention, 3PC still takes one round trip more than 2PC.

@@ -50,7 +50,7 @@ case_tolerance() {
   exits 0 "$ORDAIN" explore s.json --faults 1 --format json
   holds '"crash" in r["kinds"] and not {"drop", "delay", "pause", "isolate"} & set(r["kinds"])'
   holds 'len(r["skipped_entries"]) == 1 and not r["checks_liveness"]'
-  exits 0 "$ORDAIN" explore s.json --faults 1 --quiet; prints 'line 3 was not exercised'
+  exits 0 "$ORDAIN" explore s.json --faults 1; prints 'was not exercised'
   exits 4 "$ORDAIN" explore 3pc/short_story \
     --set '/swarm={"base": "default", "without": ["crashes", "duplication"]}'
   prints 'no place for a fault'

@@ -25,15 +25,15 @@ case_long_lease() { # slow
     --no-shrink
 }
 
-# The result names a setting that no fault outlasted.
+# The report names a setting that no fault outlasted.
 case_time_beyond_faults() {
   exits 4 "$ORDAIN" fuzz long_lease.json --jobs 1 --format json --runs 4 --set /mutants=[] \
     --set /clients/lease=45m
   holds '"no fault outlasted /clients/lease (2700s)" in r["reasons"][0]["text"]'
-  exits 0 "$ORDAIN" fuzz long_lease.json --jobs 1 --format json --runs 4 --set /mutants=[] \
+  exits 0 "$ORDAIN" fuzz long_lease.json --jobs 1 --runs 4 --set /mutants=[] \
     --set /clients/lease=24h
-  holds '"no fault outlasted /clients/lease (86400s)" in r["reasons"][0]["text"]'
-  exits 0 "$ORDAIN" fuzz long_lease.json --jobs 1 --format json --runs 4 --set /mutants=[] \
+  grep -qF 'none outlasted /clients/lease (86400s)' stdout
+  exits 0 "$ORDAIN" fuzz long_lease.json --jobs 1 --runs 4 --set /mutants=[] \
     --set /clients/lease=2m --set /duration=5s
-  holds '"no fault outlasted /clients/lease (120s)" in r["reasons"][0]["text"]'
+  grep -qF 'none outlasted /clients/lease (120s)' stdout
 }

@@ -114,6 +114,7 @@ case_disturbed_story() {
 # A server that turns faulty later shares max_down with the crashed ones.
 case_late_liar_within_max_down() {
   echo '{"protocol": "pbft", "nodes": 4, "clients": {"count": 1}, "duration": "100ms", "max_down": 1,
+    "expect": {"blocked": true},
     "faults": [{"at": "10ms", "crash": "n2", "for": "40ms"},
       {"at": "20ms", "byzantine": "n3"}]}' >pbft.json
   exits 4 "$ORDAIN" run pbft.json --format json

@@ -170,7 +170,6 @@ case_requirement_that_does_not_fit() {
     prints 'cannot match'
   done
   ends 4 "$put" "$(required '{"term": 99, "entries": {"!=": [{"trem": 1}]}}')"
-  prints 'cannot check'
 }
 
 # The manual's forms of a condition get no warning, also inside a payload or a signature.

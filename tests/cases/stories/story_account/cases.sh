@@ -115,6 +115,7 @@ case_fuzz_explains() {
 case_byzantine() {
   story '"byzantine": "n1"' '"put": {"x": 1}'; outcomes s.json not_exercised held
   lie='"lie": {"message": "Prepare", "from": "n1", "set": {"ballot.round": 7}}'
+  keys='"expect": {"blocked": true},'
   protocol=paxos story '"byzantine": "n1"' "$lie" '"propose": "red", "to": "n1", "timeout": "9ms"'
   outcomes s.json held held held
   sed -i 's/"byzantine": "n1"/"byzantine": ["n1", "n2"]/' s.json

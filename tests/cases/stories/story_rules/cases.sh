@@ -100,7 +100,8 @@ case_names_and_roles() {
     '"put": {"x": 1}, "expect": "ok"'
   protocol=sharded_store ends 0 '"put": {"x": 1}' '"name": "p", "pause": "n3", "for": "1ms"' \
     '"move": "x", "to": "p"' '"expect": {"fact": "shard_arrived", "node": "n3"}'
-  protocol=2pc ends 0 '"name": "leader", "crash": "n2"' '"never": {"sent": "*", "from": "leader"}'
+  protocol=2pc ends 4 '"name": "leader", "crash": "n2"' '"never": {"sent": "*", "from": "leader"}'
+  prints 'n2 was down throughout'
   ends 2 '"crash": ["n1", "nobody"]' '"wait": "1s"'
 }
 
@@ -175,7 +176,7 @@ case_states() {
   ends 2 '"never": {"state": {"role": "laeder"}}'
   ends 2 '"expect": {"state": {"role": "leader"}}, "since": "start"'
   protocol=2pc story '"put": {"x": 1}' '"vote_no": "n3"'
-  exits 0 "$ORDAIN" run s.json --state n3; prints votes_no=true
+  exits 4 "$ORDAIN" run s.json --state n3; prints votes_no=true; prints 'no vote to change'
 }
 
 # A state counts its majority, and a message's majority or minority is that of 0.11.

@@ -2,15 +2,16 @@
 . "$CASES/prelude.sh"
 
 # A node paused from 1 s to 4 s stays paused when a shorter pause inside that interval ends.
+# That pause has no effect.
 case_overlapping_pauses() {
-  exits 0 "$ORDAIN" run overlap_ends_early.json --trace t.ndjson --format json
+  exits 4 "$ORDAIN" run overlap_ends_early.json --trace t.ndjson --format json
   holds "not [e for e in trace('t.ndjson') if e['kind'] == 'send' and e['node'] == 'n1'
     and 1e9 < e['time_ns'] < 4e9]"
 }
 
-# A crashed node is not restarted by the end of a second, shorter crash.
+# A crashed node is not restarted by the end of a second, shorter crash, which has no effect.
 case_overlapping_crashes() {
-  exits 0 "$ORDAIN" run overlapping_crashes.json --trace t.ndjson --format json
+  exits 4 "$ORDAIN" run overlapping_crashes.json --trace t.ndjson --format json
   holds "not [e for e in trace('t.ndjson') if e['kind'] in ('start', 'restart', 'send')
     and e['node'] == 'n2' and 1e9 < e['time_ns'] < 4e9]"
 }
@@ -43,11 +44,11 @@ case_fault_outlives_healing() {
   holds "r['runs'] == 5"
 }
 
-# A partition that targets the leader while there is none causes a warning, as such a crash does.
+# A partition that targets the leader while there is none has no effect, so the run is undecided.
 case_inert_partition() {
-  exits 0,4 "$ORDAIN" run inert_step_silent.json --format json
+  exits 4 "$ORDAIN" run inert_step_silent.json --format json
   holds "r['events'] > 0"
-  test -s stderr || holds "r.get('warnings')"
+  holds "r['reasons'][0]['rule'] == 'faults'"
 }
 
 # The default swarm crashes a server in the middle of a broadcast, also if the protocol tolerates no

@@ -46,7 +46,7 @@ case_no_liveness_property() {
 # effect.
 case_evidence() {
   fuzz() {
-    exits 0 "$ORDAIN" fuzz evidence.json --runs 8 --seed 1 --strategy random --jobs 1 \
+    exits 4 "$ORDAIN" fuzz evidence.json --runs 8 --seed 1 --strategy random --jobs 1 \
       --set /clients/cas=0% "$@"
   }
   fuzz
@@ -54,8 +54,9 @@ case_evidence() {
   grep -q 'never took effect: /faults/1 (restart)$' stdout
   fuzz --set /network/corrupt=5%
   grep -q 'never took effect: /faults/1 (restart)$' stdout
-  fuzz --shard 0/1 --report shards/
-  exits 0 "$ORDAIN" merge shards --format json
+  exits 0 "$ORDAIN" fuzz evidence.json --runs 8 --strategy random --set /clients/cas=0% \
+    --shard 0/1 --report shards/
+  exits 4 "$ORDAIN" merge shards --format json
   holds 'r["operations"]["ok"] == 64 and r["liveness"]["recovered_runs"] == 8'
   holds 'r["scenarios"][0]["faults_without_effect"] == ["/faults/1 (restart)"]'
   fuzz --set /expect/blocked=true --set /network/loss=100% --format json
@@ -104,7 +105,8 @@ case_late_in_a_campaign() {
 
 # Fresh operations do not count in a comparison's totals or throughput.
 case_measurements() {
-  exits 0 "$ORDAIN" run evidence.json --compare raft,multi_paxos --seeds 1..1 --format json
+  exits 0 "$ORDAIN" run evidence.json --compare raft,multi_paxos --seeds 1..1 --format json \
+    --set /faults/1/restart=n1 --set /faults/1/at=1005ms
   holds 'all(v["operations"]["invoked"] == 4 and v["active_ns"] < 4e9 for v in r["contenders"])'
 }
 
@@ -134,7 +136,7 @@ case_steps_after_healing() { # slow
 
 # run --seeds reports the same evidence as fuzz, and says where the rules of a swarm are.
 case_evidence_of_seeds() {
-  seeds() { exits 0 "$ORDAIN" run evidence.json --seeds 1..8 --set /clients/cas=0% "$@"; }
+  seeds() { exits 4 "$ORDAIN" run evidence.json --seeds 1..8 --set /clients/cas=0% "$@"; }
   seeds --set '/swarm={"faults": [{"every": "1s", "restart": "n3"}]}'
   grep -q '64 of 64 succeeded; 0 runs had no success' stdout
   grep -q 'one fault rule, which .validate --print. shows' stdout
