@@ -41,7 +41,7 @@ TEST(RddDecimals, AreSummedComparedAndAveraged) {
   EXPECT_EQ(by_key("group_by_key().map_values(average)"), "a=3.083333, b=1000");
   EXPECT_EQ(by_key("group_by_key().map_values(mean)"), "a=3.083333, b=1000");
   EXPECT_EQ(by_key("group_by_key().map(mean)"), "a=3.083333, b=1000");
-  EXPECT_EQ(outcome_of({"text().map(numbers).map(decimals).collect()"}, "1e-05,-2.50\n"),
+  EXPECT_EQ(outcome_of({"text().map(numbers).map(decimals).collect()"}, "x,y\n1e-05,-2.50\n"),
             "0.00001 -2.5");
   EXPECT_EQ(outcome_of({"text().reduce(largest)"}, "2024-01-05\n2024-02-01\n"), "2024-02-01");
 }
