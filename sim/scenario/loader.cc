@@ -309,8 +309,8 @@ void Loader::read_properties() {
     const Protocol* protocol = registry_.find(group.protocol);
     if (protocol == nullptr) continue;
     group.plan.checks_assertions = is_chosen("assertions");
-    const bool lacks_checks = out_.rules().has(
-        group.plan.mutants.empty() ? quirk::no_fact_checks : quirk::mutants_hide_fact_checks);
+    const bool lacks_checks =
+        !group.plan.mutants.empty() && out_.rules().has(quirk::mutants_hide_fact_checks);
     for (const PropertyEntry& property : protocol->properties) {
       if (!is_chosen(property.name)) continue;
       const bool is_optional = property.on_request || (property.needs_simulator && lacks_checks) ||

@@ -1,4 +1,4 @@
-// Each one-line invariant of the bundled protocols can fail, and only old rules leave it out.
+// Each one-line invariant of the bundled protocols can fail, and only an old mutant hides it.
 #include <gtest/gtest.h>
 
 #include "protocols/builtin.h"
@@ -141,19 +141,17 @@ TEST(BundledFactChecks, HoldAtTheirBoundariesAndFailBeyondThem) {
   }
 }
 
-TEST(BundledFactChecks, AreLeftOutOnlyByOldRules) {
+TEST(BundledFactChecks, AreHiddenOnlyByMutantsUnderOldRules) {
   const auto is_checked = [](const std::string& keys) {
     const std::string text = R"({"protocol": "raft", "nodes": 3, )" + keys + "}";
     const Scenario scenario = load_scenario(text, "s.json", builtin_registry());
     return is_listed("elected_by_votes", scenario.group().properties);
   };
   EXPECT_TRUE(is_checked(R"("mutants": ["rf.revote"], "expect": {"violates": "vote_once"})"));
-  EXPECT_TRUE(is_checked(R"("fault_semantics": "0.13")"));
-  for (const std::string older :
-       {R"("fault_semantics": "0.12")", R"("fault_semantics": "0.14", "mutants": ["rf.revote"])"}) {
-    EXPECT_FALSE(is_checked(older)) << older;
-    EXPECT_TRUE(is_checked(older + R"(, "properties": ["all", "elected_by_votes"])")) << older;
-  }
+  EXPECT_TRUE(is_checked(R"("fault_semantics": "0.12")"));
+  const std::string older = R"("fault_semantics": "0.14", "mutants": ["rf.revote"])";
+  EXPECT_FALSE(is_checked(older));
+  EXPECT_TRUE(is_checked(older + R"(, "properties": ["all", "elected_by_votes"])"));
 }
 
 }  // namespace

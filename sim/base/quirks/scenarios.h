@@ -21,9 +21,8 @@ inline constexpr Quirk process_kills_lose_writes = ended_by("0.11");
 inline constexpr Quirk stories_ignore_written_defaults = ended_by("0.12");
 // A fault whose spelling has two readings gets no warning.
 inline constexpr Quirk ambiguous_faults_accepted = ended_by("0.11");
-// The invariants with `needs_simulator` are checked only on request, so they end no run.
-inline constexpr Quirk no_fact_checks = ended_by("0.13");
-// The same holds in a group with a mutant.
+// In a group with a mutant, the invariants with `needs_simulator` are checked only on request, so
+// they end no run.
 inline constexpr Quirk mutants_hide_fact_checks = ended_by("0.15");
 // A seed token's hash of its scenario depends on the order of keys and the spelling of values.
 inline constexpr Quirk tokens_hash_spelling = ended_by("0.11");

@@ -15,7 +15,7 @@ case_other_violation_first() { # slow cpu=30
 # Another violation does not replace the expected one. The repro of such a run replays.
 case_other_violation_alone() {
   other=(mutants/paxos/promise_lost --set '/properties=["all"]' --set /expect/violates=validity)
-  exits 1 "$ORDAIN" run "${other[@]}" --save-repro r.json
+  exits 1 "$ORDAIN" run "${other[@]}" --quiet --save-repro r.json
   grep -q 'but the scenario expects a violation of validity' stdout
   exits 0 "$ORDAIN" replay r.json --strict
   exits 1 "$ORDAIN" fuzz "${other[@]}" --runs 2 --jobs 1 --no-shrink
