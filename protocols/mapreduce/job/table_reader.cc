@@ -169,7 +169,7 @@ class TableReader {
 
   void choose_header() {
     const Row& first = sample_[0];
-    if (!format_.skip && format_.header != false && starts_with_title()) {
+    if (!format_.header && !format_.skip && starts_with_title()) {
       doubt(first.line, "skip", quoted_row(first, separator_) + " may be a title above the table",
             "set \"skip\" to " + std::to_string(sample_[1].line - 1) + ", or to 0 if it is not");
     }
