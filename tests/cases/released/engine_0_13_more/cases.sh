@@ -19,10 +19,10 @@ case_playgrounds() {
   done <playground/links.txt
 }
 
-# A story with `required`, `any` and `same` passes, and its account names the idle entry. The
+# A story with `required`, `any` and `same` runs, and is undecided by its idle entry. The
 # stories behind the saved repros are still valid.
 case_stories() {
-  exits 0 "$ORDAIN" run stories/account.json
+  exits 4 "$ORDAIN" run stories/account.json
   grep -q 'not exercised' stdout
   for story in stories/{in_doubt,lost_write}.json; do exits 0 "$ORDAIN" validate "$story"; done
 }
