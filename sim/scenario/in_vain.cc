@@ -113,6 +113,19 @@ bool has_idle_unsent(const FaultRule& rule, uint32_t id, const RunResult& result
   });
 }
 
+// A scenario that `ordain test` has saved has many timed rules of each kind, which may overlap, and
+// some that only a share of its runs have.
+bool is_one_of_a_schedule(const FaultRule& rule, const Scenario& scenario,
+                          const RunResult& result) {
+  if (scenario.nodes.subject() == TestSubject::protocol || scenario.story) return false;
+  const auto is_alike = [&](const StruckFault& fault) {
+    return fault.action.text().name == rule.action.text().name && has_effect(fault, scenario);
+  };
+  return !is_in_every_run(rule) ||
+         (rule.trigger.kind != TriggerKind::fact &&
+          std::any_of(result.struck.begin(), result.struck.end(), is_alike));
+}
+
 FaultEffect outcome_of(const FaultRule& rule, uint32_t id, const Scenario& scenario,
                        const RunResult& result, bool ended) {
   FaultEffect out{{}, "", std::string(rule.action.text().name)};
@@ -124,6 +137,7 @@ FaultEffect outcome_of(const FaultRule& rule, uint32_t id, const Scenario& scena
     out.has_acted |= has_effect(fault, scenario);
   }
   out.may_be_idle = may_find_nothing(rule.action);
+  if (!out.has_acted && is_one_of_a_schedule(rule, scenario, result)) return out;
   if (!is_struck && ended && (too_late(rule, scenario) || earliest(rule) > result.virtual_time)) {
     out.why_idle = "the faults ended before its time";
   } else if (!out.has_acted) {

@@ -29,7 +29,8 @@ case_healing() {
   . ./setup.sh
   probe 0 --var symptom=late --set '/faults=[{"at": "2.9s", "delay": {"single": true, "by": "1h"}}]'
   grep -q 'is delayed by' stdout
-  probe 0 --var symptom=reset --set '/faults=[{"at": "2.9s", "reset": {"nth": 8}}]'
+  probe 4 --var symptom=reset --set '/faults=[{"at": "2.9s", "reset": {"nth": 8}}]'
+  grep -q 'reset) had no effect' stdout
 }
 
 # A power loss tears the one small append in 41 that crosses a page.

@@ -290,10 +290,10 @@ case_only_write_fails() {
   says 'none of 1 write'
 }
 
-# Leaving out a property that is always checked gives a warning.
+# Leaving out a property that is always checked is refused.
 case_no_crash_left_out() {
   . ./setup.sh
-  server 0 correct --time-limit 1 --set '/properties=["-no_crash"]'
+  server 2 correct --time-limit 1 --set '/properties=["-no_crash"]'
   says 'no_crash is always checked'
 }
 
