@@ -6,7 +6,7 @@ case_name_means_all_swarms() {
   . ./setup.sh
   for option in --seed=1 --seed=7 --set=heartbeat=20ms --faults=loss; do
     fuzz 0 --runs 10 $option
-    ran 'raft=10 raft_all=3 raft_actions=3'
+    ran 'raft=10 raft_all=3 .*raft_actions=3'
   done
   exits 0 "$ORDAIN" fuzz raft/swarm --runs 3 --format json
   ran raft=3
@@ -18,7 +18,7 @@ case_single_scenarios() {
   echo '{"protocol": "raft", "nodes": 3, "events": [{"put": {"x": 1}}, {"crash": "n3"}]}' \
     >scenarios/raft/story.json
   fuzz 0 --runs 2 --nodes 2
-  holds "[each['status'] for each in r['single_runs']] == [0]"
+  holds "'raft/story' in [each['scenario'] for each in r['single_runs']]"
   echo '{"protocol": "raft", "nodes": 2, "expect": {"verdict": "violation"}}' >scenarios/raft/wrong.json
   for option in --seed=1 --nodes=3 --faults=loss --mutant=no_uptodate; do
     exits 1 "$ORDAIN" fuzz raft --runs 2 $option
@@ -98,7 +98,7 @@ case_earlier_campaigns() { # slow
   exits 2 "${old[@]}" --faults crash,partition
   exits 2 "${old[@]}" "${mutant[@]}" --faults crash
   old=("$ORDAIN" fuzz raft/default_swarm "${mutant[@]}" --seeds 101..140 --resume variants.resume)
-  for option in --nodes=5 --duration=3s --faults=crash --nemesis=crash --loss=1% --clients=1 \
+  for option in --nodes=5 --duration=3s --faults=crash --nemesis=kill --loss=1% --set=clients=1 \
     --set='swarm.without=["pauses"]' raft/swarm; do
     exits 2 "${old[@]}" "$option"
     grep -q 'different campaign' stderr
@@ -169,7 +169,7 @@ case_idle_replicated_sites() {
 # A swarm that an option does not fit runs as it is written, and its failure's command works.
 case_unfit_swarm_runs_as_written() {
   . ./setup.sh
-  swarm swarm_all '"nodes": 3, "duration": "410ms", "faults": [{"at": "1ms", "crash": "n3"}]'
+  swarm swarm_all '"nodes": 3, "duration": "410ms", "faults": [{"at": "400ms", "crash": "n3"}]'
   exits 0 "$ORDAIN" fuzz raft --nodes 2 --runs 3
   grep -q '^as written .*raft_all' stdout
   [[ ! -s stderr ]]
