@@ -343,6 +343,11 @@ bool is_sampled(const Scenario& scenario) {
          (scenario.story && (scenario.story->is_workload || scenario.story->is_drawn));
 }
 
+bool expects_idle_faults(const Scenario& scenario) {
+  const Value* expects = scenario.tree.at_pointer("/expect/idle_faults");
+  return expects != nullptr && expects->flag;
+}
+
 bool may_find_nothing(const Action& action) {
   return action.as<faults::Heal>() != nullptr || action.as<faults::Release>() != nullptr;
 }
@@ -406,7 +411,8 @@ std::vector<Problem> run_warnings(const Scenario& scenario, const RunResult& res
   const bool decides = has_verdict && !is_staged(scenario) && !is_sampled(scenario);
   Reading reading;
   for (const FaultEffect& fault : written_faults(scenario, result)) {
-    if (fault.why_idle.empty() || (decides && !fault.may_be_idle)) continue;
+    if (fault.why_idle.empty() || expects_idle_faults(scenario) || (decides && !fault.may_be_idle))
+      continue;
     reading.problem(fault.place, fault.pointer,
                     "this " + fault.kind + " had no effect in this run: " + fault.why_idle);
   }

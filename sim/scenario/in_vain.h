@@ -34,6 +34,7 @@ std::vector<Problem> unhandled_warnings(const UnhandledMessages& unhandled);
 bool is_staged(const Scenario& scenario);
 // Returns whether its seed samples faults or settings, so that other seeds have other runs.
 bool is_sampled(const Scenario& scenario);
+bool expects_idle_faults(const Scenario& scenario);
 // A `heal` or `release` only makes sure that no such fault is left.
 bool may_find_nothing(const Action& action);
 

@@ -305,6 +305,8 @@ std::shared_ptr<const Table<Expect>> expect_table() {
                  "the property that must be violated; the run continues past other violations")
           .field("blocked", &Expect::blocked,
                  "the scenario may pass with no success before healing, or none of some kind")
+          .field("idle_faults", &Expect::idle_faults,
+                 "an entry of faults need not act, because only a bug would trigger it")
           .share();
   return table;
 }

@@ -17,6 +17,7 @@ struct Expect {
   std::optional<Verdict> verdict;
   std::optional<std::string> violates;
   bool blocked = false;
+  bool idle_faults = false;
 };
 
 // "liveness": false, or an object.

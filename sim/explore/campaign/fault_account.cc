@@ -183,7 +183,8 @@ std::string idle_written_faults(const Evidence& runs) {
     if (reason.empty()) reason = key.substr(end + 1);
   }
   if (labels.empty()) return "";
-  const std::string first = labels.front() + no_effect(runs) + reason + "; correct or remove it";
+  const std::string first =
+      labels.front() + no_effect(runs) + reason + "; correct it, or set /expect/idle_faults=true";
   labels.erase(labels.begin());
   return first +
          (labels.empty() ? "" : "; also without effect: " + shortened(join(labels, ", "), 80));

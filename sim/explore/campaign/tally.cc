@@ -158,7 +158,7 @@ void Tally::take_demands(const Scenario& scenario) {
   if (is_staged(scenario)) return;
   mistakes_ = scenario_mistakes(scenario);
   demands_named_kinds_ = !input_.is_single_run || !scenario.requested.are_sampled;
-  demands_written_faults_ = !input_.may_be_idle;
+  demands_written_faults_ = !input_.may_be_idle && !expects_idle_faults(scenario);
   if (input_.may_be_idle || !scenario.story || scenario.story->is_drawn) return;
   for (uint32_t i = 0; i < scenario.story->entries.size(); ++i) {
     const StoryEntry& entry = scenario.story->entries[i];

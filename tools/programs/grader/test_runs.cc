@@ -154,7 +154,10 @@ class GradedRuns {
 
   // Applies the rules about a whole campaign. A test's own minimums replace those on progress.
   void judge_together() {
-    const Conclusion all = conclude(tally_.finish());
+    ScenarioOutcome runs = tally_.finish();
+    // Which of a lab's faults find their trigger depends on the student's design.
+    std::erase_if(runs.objections, [](const auto& one) { return one.rule == VerdictRule::faults; });
+    const Conclusion all = conclude(runs);
     const Minimums& least = test_.progress;
     const bool has_minimums = least.ok > 0 || least.ok_share.num > 0 || !least.facts.empty();
     const bool lacks_progress =

@@ -77,6 +77,8 @@ case_written_fault_never_acts() {
   exits 0 "$ORDAIN" replay saved.json
   exits 4 "$ORDAIN" run s.json --sweep nodes=3,5 --jobs 1
   exits 4 "$ORDAIN" fuzz s.json --runs 4 --jobs 1
+  exits 0 "$ORDAIN" fuzz s.json --runs 4 --jobs 1 --set /expect/idle_faults=true
+  exits 0 "$ORDAIN" fuzz hashing/swarm_overload --runs 2 --jobs 1
   for shard in 0 1; do exits 0 "$ORDAIN" fuzz s.json --runs 4 --shard $shard/2 --report shards/; done
   exits 4 "$ORDAIN" merge shards
   exits 0 "$ORDAIN" run s.json --seed 1 --faults auto

@@ -19,8 +19,10 @@ case_tokens() { # slow
 case_stories() {
   check() {
     while read -r digest story; do
-      exits 0 "$ORDAIN" run "$story" --quiet
-      exits 0 "$ORDAIN" run "$story" --quiet --set "/fault_semantics=\"$engine\""
+      wanted=0
+      [[ $story != *sharded_timeouts* ]] || wanted=4 # none of its operations succeeds in time
+      exits "$wanted" "$ORDAIN" run "$story" --quiet
+      exits "$wanted" "$ORDAIN" run "$story" --quiet --set "/fault_semantics=\"$engine\""
       grep -q "$digest" stdout
     done <stories.txt
   }
