@@ -12,6 +12,8 @@
 namespace ordain::dying_clients_test {
 namespace {
 
+using api::Status;
+
 // The runs in tests/released/0.14/quirks/clients_never_die depend on every step of this protocol.
 BOOST_DEFINE_ENUM_CLASS(Mutant, no_expiry, stops)
 BOOST_DEFINE_ENUM_CLASS(LockTimer, due)
