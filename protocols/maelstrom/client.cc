@@ -131,8 +131,8 @@ void Client::on_liveness_phase(Ctx& ctx) {
   on_action_timeout(ctx);
   ctx.cancel_timer(Timer::next_operation);
   const Settings& settings = ctx.config();
-  if (!settings.is_thorough()) return await_convergence(ctx);
-  ctx.cancel_timer(Timer::cue);
+  if (settings.is_thorough()) ctx.cancel_timer(Timer::cue);
+  if (!settings.is_thorough() || !settings.closing_operations) return await_convergence(ctx);
   stage_ = Stage::closing;
   closing_ = {ctx.self().value - ctx.servers(), rounds_begun(settings, uptime_of(ctx))};
   closing_ends_ = uptime_of(ctx) + kClosingTime;

@@ -68,6 +68,7 @@ struct Config {
   bool test_and_set = false;                                    // lin-kv
   std::shared_ptr<const hosting::Declarations> declarations{};  // null: there are none
   Duration final_timeout{};
+  bool closing_operations = true;
   Value parameters = Value::object();  // for the driver
   ProgramLimits limits{};
   Value driver_actions{};                // as written; null: it has none

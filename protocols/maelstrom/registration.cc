@@ -207,6 +207,8 @@ std::shared_ptr<const AnyTable> config_table() {
       .at_least(1)
       .at_most(2)
       .field("final_timeout", &Config::final_timeout, "the least timeout of requests after healing")
+      .field("closing_operations", &Config::closing_operations,
+             "whether clients use each function and read the old keys again after healing")
       .field("node_names", &Config::node_names, "the servers' names; default: n0, n1, ...")
       .field(declaration_field("facts",
                                "the fields of the programs' own facts, or \"../lab.json\" for a "
@@ -466,6 +468,7 @@ Protocol protocol(std::shared_ptr<ProgramLauncher> launcher,
                           "driver",
                           "parameters",
                           "tolerates",
+                          "closing_operations",
                           "final_timeout"};
   out.shrinkable = {{"/rate", true}, {"/key_count"}, {"/max_txn_length", true}};
   out.prepare = [bound = launcher != nullptr,

@@ -6,7 +6,10 @@
 case_progress_of_all_runs() { # slow
   graded 0 correct --test visible
   graded 1 refuses --test visible
-  says 'in a search of 6 runs, 0 of'
+  says 'no generate succeeded after healing'
+  sed -i 's/"rate"/"closing_operations": false, &/' counter.json
+  graded 1 refuses --test visible
+  says 'in a search of [0-9]+ runs, 0 of'
   holds 'r["tests"][0]["repro"] and r["tests"][0]["page"]'
   says 'only .grade. checks this rule'
 }

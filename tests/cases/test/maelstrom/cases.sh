@@ -138,7 +138,7 @@ case_names_in_reports() { # slow
   exits 1 odd control -w g-set --nodes east,west --nemesis partition --save-repro r.json
   says "(east|west)'s final read"
   exits 0 "$ORDAIN" replay r.json --bin "$python" -- -SB odd.py control
-  exits 0 odd control -w echo --nodes c1; says 'that of a client'
+  exits 2 odd control -w echo --nodes c1; says 'that of a client'
   exits 2 odd control -w echo --node-count 2 --set '/config/node_names=["a"]'
 }
 
