@@ -143,8 +143,9 @@ class DyingClients : public testing::Test {
   }
   api::FuzzOutcome fuzz(const std::vector<std::string>& settings) const {
     api::FuzzOptions options;
-    options.campaign.runs = 40;
+    options.campaign.runs = 100;
     options.campaign.until_failure = true;
+    options.repros.shrink_replays = 20;
     options.repros.folder = folder_.path("failures");
     return api::fuzz(registry_, load(kSwarm, settings), options);
   }
