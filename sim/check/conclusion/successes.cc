@@ -108,10 +108,13 @@ std::string not_recovered(const RuleInput& in, const std::string& what, const At
 }
 
 // Returns how many attempts of one function without a success are no coincidence. From version 2,
-// a workload's closing operations include one of each function that must succeed.
+// a workload's closing operations include one of each function that must succeed. Without them, as
+// in a story without healing, a register's few operations may all find another value.
 size_t telling_attempts(const RuleInput& in, const Operation& last) {
   if (is_cluster(in)) return is_ordinary_refusal(last) ? 10 : 3;
-  return in.plan->version >= 2 ? 1 : last.f == "cas" ? SIZE_MAX : 10;
+  const bool is_by_chance =
+      in.plan->workload == "lin-kv" && !in.history->operations.back().is_final;
+  return in.plan->version >= 2 && !is_by_chance ? 1 : last.f == "cas" ? SIZE_MAX : 10;
 }
 
 }  // namespace
