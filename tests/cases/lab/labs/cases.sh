@@ -76,7 +76,7 @@ case_excerpt() { # slow
   cp at-most-once/ordain_lab.py .
   cp greeter.py node.py
   graded 1 '' --format text --test 3
-  says 'lost: hello from n1'
+  says "lost: n0's hello"
 }
 
 # If two servers restart at once, the trace has the blamed one's crash and ends with its report.

@@ -1,11 +1,10 @@
-"""n1 greets n0 while the nodes start."""
+"""A node greets n1 instead of answering its client."""
 from ordain_lab import Node
 
 
 class Greeter(Node):
-    def start(self):
-        if self.id == "n1":
-            self.send("n0", "hello", {})
+    def on_echo(self, *_):
+        self.send("n1", "hello", {})
 
 
 Greeter().run()
