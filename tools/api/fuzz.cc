@@ -143,8 +143,16 @@ CampaignOutcome run_or_continue(const Registry& registry, const Scenarios& scena
   std::vector<VerdictReason> doubts;
   if (!saved_in.empty()) {
     const TestedProgram program(registry, scenarios, campaign, options.control);
-    campaign.identify_program = [program, &saved_in, &doubts](const ProgramHashes* saved) {
-      if (saved != nullptr) program.require_same(saved_in, *saved, doubts);
+    campaign.identify_program = [program, &saved_in, &doubts,
+                                 engine = find_saved_campaign(campaign).engine](
+                                    const ProgramHashes* saved) {
+      if (saved != nullptr && program.is_upgraded_since(*saved, engine)) {
+        doubts.push_back({VerdictRule::limits,
+                          saved_in + " is from before an upgrade of Ordain, so your protocol may "
+                                     "have changed too; remove it and run `fuzz` again"});
+      } else if (saved != nullptr) {
+        program.require_same(saved_in, *saved, doubts);
+      }
       return program.hashes();
     };
   }
@@ -263,7 +271,10 @@ FuzzOutcome merge(const Registry& registry, const std::vector<std::string>& path
   require_system_files(registry, merged.scenarios);
   const TestedProgram program(registry, merged.scenarios, merged.options, options.control);
   std::vector<VerdictReason> doubts;
-  for (const auto& [file, saved] : merged.programs) program.require_same(file, saved, doubts);
+  // The verdict is about the program that the shards ran, so an upgrade does not void it.
+  for (const auto& [file, saved] : merged.programs) {
+    if (!program.is_upgraded_since(saved, merged.engine)) program.require_same(file, saved, doubts);
+  }
   if (!doubts.empty()) object_to_pass(merged.outcome.scenarios.front(), doubts.front());
   merged.options.workers.jobs = options.jobs;
   merged.options.report.clear();

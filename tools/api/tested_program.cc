@@ -12,6 +12,7 @@
 #include "sim/base/text.h"
 #include "sim/core/program.h"
 #include "sim/platform/platform.h"
+#include "sim/run/engine_version.h"
 #include "tools/files/program_files.h"
 #include "tools/files/warnings.h"
 #include "tools/process/file_hash.h"
@@ -130,6 +131,11 @@ TestedProgram::TestedProgram(const Registry& registry,
     }
   }
   is_bundled_ = has_only_bundled_protocols() && seen.size() == 1 && seen.contains(nullptr);
+}
+
+bool TestedProgram::is_upgraded_since(const ProgramHashes& saved, const std::string& engine) const {
+  return !is_bundled_ && engine != kEngineVersion && !saved.empty() &&
+         changed_names(saved, {hashes_.begin(), hashes_.end()}) == std::set{std::string(kOwnCode)};
 }
 
 void TestedProgram::require_same(const std::string& file, const ProgramHashes& saved,

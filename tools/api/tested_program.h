@@ -24,6 +24,8 @@ class TestedProgram {
   // `doubts` if the file does not say which program they tested.
   void require_same(const std::string& file, const ProgramHashes& saved,
                     std::vector<VerdictReason>& doubts) const;
+  // Returns whether only a user's executable differs, as it must if `engine` is an earlier one.
+  bool is_upgraded_since(const ProgramHashes& saved, const std::string& engine) const;
 
  private:
   ProgramHashes hashes_;

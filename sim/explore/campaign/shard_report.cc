@@ -229,6 +229,7 @@ MergedCampaign Shards::merge(const ReportedScenarioLoader& load) {
     out.options.runs == 0 ? add_all(out, system, tallies) : add_in_order(out, system, tallies);
   for (Tally& tally : tallies) out.outcome.scenarios.push_back(tally.finish());
   settle_systems(out.scenarios, out.outcome);
+  out.engine = heads_.front().second.engine;
   out.programs = programs_;
   out.outcome.wall_ms = longest_ms_;
   for (uint32_t i = 0; out.options.runs == 0 && i < of_; ++i) {

@@ -53,6 +53,7 @@ struct MergedCampaign {
   std::vector<CampaignScenario> scenarios;
   CampaignOptions options;
   CampaignOutcome outcome;
+  std::string engine{};                             // that began it
   std::map<std::string, ProgramHashes> programs{};  // by the file of each shard that has runs
 };
 
