@@ -6,5 +6,8 @@ class Greeter(Node):
     def on_echo(self, *_):
         self.send("n1", "hello", {})
 
+    def on_hello(self, *_):
+        pass
+
 
 Greeter().run()
