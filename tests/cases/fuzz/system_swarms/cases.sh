@@ -167,16 +167,16 @@ case_idle_replicated_sites() {
 }
 
 # A swarm that an option does not fit runs as it is written, and its failure's command works.
-case_unfit_swarm_runs_as_written() {
+case_unfit_swarm_runs_as_written() { # slow
   . ./setup.sh
-  swarm swarm_all '"nodes": 3, "duration": "410ms", "faults": [{"at": "400ms", "crash": "n3"}]'
+  swarm swarm_all '"nodes": 3, "duration": "2s", "faults": [{"at": "1s", "crash": "n3"}]'
   exits 0 "$ORDAIN" fuzz raft --nodes 2 --runs 3
   grep -q '^as written .*raft_all' stdout
   [[ ! -s stderr ]]
   swarm swarm_all "$crashes"', "duration": "900ms", "mutants": ["rf.no_uptodate"]'
-  exits 1 "$ORDAIN" fuzz raft --faults loss --until-failure --no-shrink --jobs 1
-  read -ra again < <(sed -n 's/^from seed  ordain //p' stdout)
-  exits 1 "$ORDAIN" "${again[@]}"
+  fuzz 1 --faults loss --until-failure --jobs 1
+  read -ra again < <(value "r['failures'][0]['seed_command']")
+  exits 1 "$ORDAIN" "${again[@]:1}"
 }
 
 # With --seed random, a campaign has all swarms and new seeds, unless it continues a saved one.
