@@ -36,8 +36,8 @@ const std::vector<VersionSpelling> kVersionSpellings{
      {"sim/scenario/", kTokenReader, "sim/explore/campaign/campaign_header.h",
       "sim/explore/campaign/run_one.cc", "sim/explore/campaign/tally.cc",
       "sim/explore/campaign/system_campaign.cc", "tools/api/with_seed.cc",
-      "tools/files/saved_program.cc", "tools/programs/grader/lab/lab.cc",
-      "tools/programs/grader/lab/check_lab_tests.cc"}},
+      "tools/api/loading/saved_tables.cc", "tools/files/saved_program.cc",
+      "tools/programs/grader/lab/lab.cc", "tools/programs/grader/lab/check_lab_tests.cc"}},
     {".are_old()",
      {"sim/scenario/", kTokenReader, "tools/programs/grader/lab/check_lab_tests.cc", "tools/cli/",
       "tools/api/fuzz.cc"}}};
