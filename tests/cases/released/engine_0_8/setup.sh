@@ -20,11 +20,13 @@ replays() {
 # mode_of KIND.MODE.NEMESIS.json: prints MODE.
 mode_of() { cut -d . -f 2 <<<"$1"; }
 
-# replays_server KIND: the server's repros fail in their modes, and pass in the correct one.
+# replays_server KIND: the server's repros fail in their modes, and pass in the correct one. That
+# makes fewer syncs than the crash point of sync_timeout needs, and the release kept no unshrunk run.
 replays_server() {
   for file in servers/"$1".*.json; do
     replays "$file" --cluster servers --var "mode=$(mode_of "$file")"
-    exits 0 "$ORDAIN" replay "$file" --quiet --expect-pass --cluster servers
+    [[ $file == *sync_timeout* ]] && expected=4 || expected=0
+    exits "$expected" "$ORDAIN" replay "$file" --quiet --expect-pass --cluster servers
   done
 }
 

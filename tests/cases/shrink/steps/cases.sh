@@ -113,7 +113,7 @@ case_steps_lower_setting() {
 # A job's input file loses lines, and the repro needs no file.
 case_steps_input_file() { # slow
   seq -f 'word%g other' 40 >words.txt
-  exits 1 "$ORDAIN" fuzz spark --input text=words.txt --mutant rd.append_shuffle --until-failure \
+  exits 1 "$ORDAIN" fuzz rdd/swarm --input text=words.txt --mutant rd.append_shuffle --until-failure \
     --shrink-replays 500 --out out --format json
   holds "__import__('json').load(open(r['failures'][0]['repro']))['inputs']['text'][0]['text'].count('other') <= 10"
   rm words.txt
