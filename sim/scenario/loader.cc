@@ -357,7 +357,8 @@ void Loader::read_expect() {
   scenario_text::Expect text;
   const size_t before = reading_.count();
   scenario_text::expect_table()->read(at, &text, reading_);
-  if (reading_.count() > before || (text.blocked && !text.verdict && !text.violates)) return;
+  const bool only_allows = (text.blocked || text.idle_faults) && !text.verdict && !text.violates;
+  if (reading_.count() > before || only_allows) return;
   if (text.verdict.has_value() == text.violates.has_value()) {
     return reading_.problem(at, "\"expect\" must have exactly one expectation",
                             "{\"verdict\": \"pass\"} or {\"violates\": \"a property\"}");

@@ -158,7 +158,7 @@ def fuzz(options, scenario, seed, runs):
 
 def objecting_rules(result):
     reasons = json.loads(result.stdout)["reasons"] if result.returncode == 4 else []
-    return {reason["rule"] for reason in reasons} - {"activity", "faults"}
+    return {reason["rule"] for reason in reasons}
 
 
 def main():

@@ -147,7 +147,7 @@ case_campaign_without_faults() {
   echo '{"name": "s", "protocol": "raft", "nodes": 3, "duration": "80ms", "clients": {"count": 1}}' >s.json
   campaign() { exits "$1" "$ORDAIN" fuzz s.json --runs 1 --jobs 1 --seed 1 "${@:2}"; }
   campaign 0 --set '/faults=[]' --set /disk/latency=1ms
-  tr -s ' \n' ' ' <stdout | grep 'injected no fault (try --faults auto)'
+  tr -s ' \n' ' ' <stdout | grep 'the scenario has none; try --faults auto'
   campaign 0 --set /duration=1s --set /network/loss=10% --format json
   holds "r['reasons'] == []"
   for blocked in /network/loss=100% '/network/links=[{"from":"c1","to":"n1","loss":"100%"}]'; do

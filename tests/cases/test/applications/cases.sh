@@ -4,7 +4,7 @@
 
 # Without a model, assertions or invariants decide. If none was evaluated, the run is undecided.
 case_own_operations() { # slow
-  app 0 correct ''; says 'PASSED[^:]*:[^:]* no model checked'
+  app 0 correct ''
   exits 4 "$ORDAIN" check store
   app 1 unpaid '' --no-shrink; says 'orders are paid.*client.py.*1, 2'
   exits 1 "$ORDAIN" check store

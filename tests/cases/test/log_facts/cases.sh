@@ -76,9 +76,10 @@ case_roles() { # slow
 case_triggers() {
   logs 'db1 voted no for db3' 'db2 leads term 1' 'db2 10.0.0.3 gets my yes'
   edit 'facts["voted"] = {"log": r"voted (?<vote>\w+) for (?<to>\S+)|(?<to>\S+) gets my (?<vote>\w+)", "fields": {"vote": ["yes", "no"], "to": "server"}}'
-  cluster_test 0 --set '/faults/-={"when": {"fact": "voted", "where": {"vote": "yes", "to": "db3"}}, "kill": "reporter", "for": "1s"}' \
+  cluster_test 4 --set '/faults/-={"when": {"fact": "voted", "where": {"vote": "yes", "to": "db3"}}, "kill": "reporter", "for": "1s"}' \
     --set '/faults/-={"at": "5s", "pause": "leader"}'
   says 'db2 is killed'
+  says 'pause. had no effect'
   test -s store/latest/node-logs/db2.log
   if grep -r pause store/latest/node-logs; then fail 'a restarted server was the leader'; fi
 }
