@@ -60,8 +60,8 @@ template <size_t kCount>
 using MemberCount = std::integral_constant<size_t, kCount>;
 
 // A structured binding is the only way to count the members of a class with a constructor. A wrong
-// count is always the compiler's own error, so the line that it quotes has to give the advice.
-// There is an overload for each count that Boost.Describe supports.
+// count is always the compiler's own error, so the line that it quotes has to give the advice. In a
+// system header, GCC quotes the outermost macro. There is an overload for each possible count.
 // clang-format off
 #define ORDAIN_COUNT(count, ...)                                                                   \
   template <class T>                                                                               \
@@ -82,15 +82,18 @@ using MemberCount = std::integral_constant<size_t, kCount>;
   ORDAIN_COUNT((count) + 7, __VA_ARGS__, b, c, d, e, f, g)                                         \
   ORDAIN_COUNT((count) + 8, __VA_ARGS__, b, c, d, e, f, g, h)
 #define ORDAIN_SIXTEEN(x) ORDAIN_EIGHT(x##1), ORDAIN_EIGHT(x##2)
-ORDAIN_COUNTS(0, a)
-ORDAIN_COUNTS(8, a, ORDAIN_EIGHT(i))
-ORDAIN_COUNTS(16, a, ORDAIN_SIXTEEN(j))
-ORDAIN_COUNTS(24, a, ORDAIN_SIXTEEN(j), ORDAIN_EIGHT(i))
-ORDAIN_COUNTS(32, a, ORDAIN_SIXTEEN(j), ORDAIN_SIXTEEN(k))
-ORDAIN_COUNTS(40, a, ORDAIN_SIXTEEN(j), ORDAIN_SIXTEEN(k), ORDAIN_EIGHT(i))
-ORDAIN_COUNTS(48, a, ORDAIN_SIXTEEN(j), ORDAIN_SIXTEEN(k), ORDAIN_SIXTEEN(l))
-ORDAIN_COUNTS(56, a, ORDAIN_SIXTEEN(j), ORDAIN_SIXTEEN(k), ORDAIN_SIXTEEN(l), ORDAIN_EIGHT(i))
+#define ORDAIN_ALL_COUNTS()                                                                        \
+  ORDAIN_COUNTS(0, a)                                                                              \
+  ORDAIN_COUNTS(8, a, ORDAIN_EIGHT(i))                                                             \
+  ORDAIN_COUNTS(16, a, ORDAIN_SIXTEEN(j))                                                          \
+  ORDAIN_COUNTS(24, a, ORDAIN_SIXTEEN(j), ORDAIN_EIGHT(i))                                         \
+  ORDAIN_COUNTS(32, a, ORDAIN_SIXTEEN(j), ORDAIN_SIXTEEN(k))                                       \
+  ORDAIN_COUNTS(40, a, ORDAIN_SIXTEEN(j), ORDAIN_SIXTEEN(k), ORDAIN_EIGHT(i))                      \
+  ORDAIN_COUNTS(48, a, ORDAIN_SIXTEEN(j), ORDAIN_SIXTEEN(k), ORDAIN_SIXTEEN(l))                    \
+  ORDAIN_COUNTS(56, a, ORDAIN_SIXTEEN(j), ORDAIN_SIXTEEN(k), ORDAIN_SIXTEEN(l), ORDAIN_EIGHT(i))
+ORDAIN_ALL_COUNTS()  // describe every member; use no private ones, and none of a base class
 // clang-format on
+#undef ORDAIN_ALL_COUNTS
 #undef ORDAIN_COUNT
 #undef ORDAIN_COUNTS
 #undef ORDAIN_EIGHT
