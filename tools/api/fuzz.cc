@@ -9,7 +9,6 @@
 #include "sim/explore/campaign/shard_report.h"
 #include "sim/explore/campaign/system_campaign.h"
 #include "sim/explore/campaign/tally.h"
-#include "sim/run/engine_version.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/key_advice.h"
 #include "sim/scenario/lone_command.h"
@@ -93,7 +92,7 @@ void continue_saved_campaign(const Registry& registry, LoadedCampaign& loaded,
                              CampaignOptions& options) {
   const SavedCampaign saved = find_saved_campaign(options);
   if (loaded.has_random_seed && saved.first_seed) options.first_seed = *saved.first_seed;
-  if (saved.scenarios.empty() || !is_earlier_engine(saved.engine, kEngineVersion)) return;
+  if (saved.scenarios.empty() || !saved.rules().are_old()) return;
   const std::string& file = campaign_file(options);
   std::optional<Scenarios> found = saved_scenarios(registry, file, saved, loaded.scenarios);
   try {
