@@ -113,7 +113,7 @@ case_drift_bound() {
   drifts '[[-200000, 200000]]' --set /swarm/drift_ppm=500000
   drifts '[[-100, 100]]' --set '/swarm/drift_ppm=[1, 100]'
   drifts '[[-5, 70]]' --set '/clocks/drift_ppm=[-5, 70]'
-  drifts '[[-20, 70]]' --set '/clocks/drift_ppm=[-5, 70]' --set /swarm/drift_ppm=20
+  drifts '[[-20, 70]]' --set 'clocks.drift_ppm=[-5, 70]' --set /swarm/drift_ppm=20
   drifts '[]' --set /clocks/drift_ppm=0
   drifts '[[-9, 30]]' --set '/swarm/config={"/clocks/drift_ppm": {"any": [[-9, 9], [0, 30]]}}'
   holds "'drift_ppm' not in r['swarm']"

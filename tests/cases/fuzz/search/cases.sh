@@ -39,7 +39,7 @@ case_disabled_timer_is_not_listed() {
 case_rarely_handled() {
   exits 0 "$ORDAIN" fuzz rare_long_runs.json --runs 400
   grep -q 'rarely handled: AppendEntries (' stdout
-  exits 0 "$ORDAIN" fuzz rare_long_runs.json --runs 200 --set /duration=400ms
+  exits 0 "$ORDAIN" fuzz rare_long_runs.json --runs 200 --duration 400ms
   [ "$(grep -c 'rarely handled' stdout)" = 0 ]
 }
 
