@@ -9,10 +9,12 @@
 #include "sim/explore/campaign/shard_report.h"
 #include "sim/explore/campaign/system_campaign.h"
 #include "sim/explore/campaign/tally.h"
+#include "sim/run/engine_version.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/key_advice.h"
 #include "sim/scenario/lone_command.h"
 #include "sim/scenario/prepare_groups.h"
+#include "sim/scenario/repro.h"
 #include "sim/scenario/swarm/cluster_size.h"
 #include "tools/api/loading/given_inputs.h"
 #include "tools/api/requests.h"
@@ -92,7 +94,8 @@ void continue_saved_campaign(const Registry& registry, LoadedCampaign& loaded,
                              CampaignOptions& options) {
   const SavedCampaign saved = find_saved_campaign(options);
   if (loaded.has_random_seed && saved.first_seed) options.first_seed = *saved.first_seed;
-  if (saved.scenarios.empty() || !saved.rules().are_old()) return;
+  if (saved.scenarios.empty() || saved.engine == kEngineVersion) return;
+  refuse_newer_engine(campaign_file(options), saved.engine);
   const std::string& file = campaign_file(options);
   std::optional<Scenarios> found = saved_scenarios(registry, file, saved, loaded.scenarios);
   try {
