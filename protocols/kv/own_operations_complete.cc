@@ -9,25 +9,22 @@ namespace ordain::kv {
 namespace {
 
 // No client is excused because it has issued its share.
-ClientConfig endless_clients(const ClusterPlan& plan) {
-  ClientConfig config;
-  config.servers = plan.servers;
-  config.clients = plan.clients;
-  config.story_clients = plan.story_clients;
+ClientConfig endless(ClientConfig config) {
   config.operations = UINT64_MAX;
   return config;
 }
 
 }  // namespace
 
-OwnOperationsComplete::OwnOperationsComplete(const ClusterPlan& plan, Demand demand)
-    : servers_(plan.servers), inner_(endless_clients(plan)) {
-  const bool is_old = plan.rules().has(quirk::checks_on_request);
+OwnOperationsComplete::OwnOperationsComplete(const ClientConfig& config, Demand demand,
+                                             EngineRules rules)
+    : servers_(config.servers), inner_(endless(config)) {
+  const bool is_old = rules.has(quirk::checks_on_request);
   if (is_old) demand = Demand::always;
-  for (uint32_t i = 0; i < plan.clients; ++i) {
-    const bool is_of_story = i + plan.story_clients >= plan.clients;
+  for (uint32_t i = 0; i < config.clients; ++i) {
+    const bool is_of_story = i + config.story_clients >= config.clients;
     if (is_of_story && is_old) break;
-    clients_[NodeId(plan.servers + i)] = {is_of_story, is_of_story ? Demand::never : demand};
+    clients_[NodeId(config.servers + i)] = {is_of_story, is_of_story ? Demand::never : demand};
     applies_ |= !is_of_story && demand == Demand::always;
   }
 }

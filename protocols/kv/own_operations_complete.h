@@ -7,7 +7,7 @@
 #include <set>
 
 #include "protocols/kv/operations_complete.h"
-#include "sim/scenario/protocol.h"
+#include "sim/base/rule_versions.h"
 
 namespace ordain::kv {
 
@@ -17,7 +17,7 @@ class OwnOperationsComplete : public Hears<OwnOperationsComplete> {
   // When a client owes a new operation after healing. It must always end those in flight, and
   // unless the demand is `never`, it must also get a response to any new one.
   enum class Demand : uint8_t { never, if_idle, always };
-  OwnOperationsComplete(const ClusterPlan& plan, Demand demand);
+  OwnOperationsComplete(const ClientConfig& config, Demand demand, EngineRules rules);
   // Without a client it is no liveness property, so that no run counts as recovered. Only then does
   // the model checker see it, and it has no state. Clients that report only facts count as none.
   PropertyKind kind() const override {

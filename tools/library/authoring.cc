@@ -28,7 +28,13 @@ void add_completion_entry(Protocol& protocol, Completion::Demand demand) {
   entry.about = Completion::kText.about;
   entry.kind = Completion::kText.kind;
   entry.is_implied = demand != Completion::Demand::always;
-  entry.make = [demand](const ClusterPlan& plan) { return Completion(plan, demand).clone(); };
+  entry.make = [demand](const ClusterPlan& plan) {
+    kv::ClientConfig config;
+    config.servers = plan.servers;
+    config.clients = plan.clients;
+    config.story_clients = plan.story_clients;
+    return Completion(config, demand, plan.rules()).clone();
+  };
   protocol.detail.note_entry(entry.name);
 }
 
