@@ -149,7 +149,12 @@ target_link_libraries(echo_project PRIVATE tools_authoring ${unit_engines_links}
 ordain_area(omissions echo_project)
 add_test(NAME omissions.oracle COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/omissions/omissions_test.py
   $<TARGET_FILE:ordain> $<TARGET_FILE:echo_project>)
-set_tests_properties(omissions.oracle PROPERTIES LABELS omissions TIMEOUT 600 SKIP_RETURN_CODE 77)
+# A malformed history must not end an older repro's run before its own violation.
+add_test(NAME omissions.older_repro COMMAND sh -c
+  [["$0" replay "$1" --strict && "$0" replay "$1" --set fault_semantics=0.15 | grep well_formed]]
+  $<TARGET_FILE:echo_project> ${CMAKE_CURRENT_SOURCE_DIR}/released/0.14/quirks/checks_on_request/repro.json)
+set_tests_properties(omissions.oracle omissions.older_repro
+  PROPERTIES LABELS omissions TIMEOUT 600 SKIP_RETURN_CODE 77)
 foreach(part python go javascript workloads fsync facts shrink)
   add_test(NAME programs.${part}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/programs/programs_test.py $<TARGET_FILE:ordain> ${part})

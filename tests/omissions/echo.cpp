@@ -1,5 +1,7 @@
 // A user's program for omissions_test.py. Clients send numbers, and the first server echoes them.
 // With the setting `renamed`, they report each echo as a fact that the property does not hear.
+// With `sloppy`, they end each operation twice, and the third echo is wrong. The repro in
+// tests/released/0.14/quirks/checks_on_request depends on every step of that run.
 #include <ordain/main.h>
 #include <ordain/property.h>
 #include <ordain/protocol.h>
@@ -9,7 +11,7 @@ namespace echo {
 BOOST_DEFINE_ENUM_CLASS(Timer, retry)
 
 struct Config {
-  bool renamed = false;
+  bool renamed = false, sloppy = false;
 };
 struct Number {
   uint64_t value = 0;
@@ -30,7 +32,9 @@ struct Server {
   using Messages = std::variant<Number>;
 
   Server(const Config& /*config*/, ordain::NodeId /*self*/) {}
-  static void on(const Number& number, ordain::NodeId from, Ctx& ctx) { ctx.send(from, number); }
+  static void on(const Number& number, ordain::NodeId from, Ctx& ctx) {
+    ctx.send(from, ctx.config().sloppy && number.value == 3 ? Number{4} : number);
+  }
   BOOST_DESCRIBE_CLASS(Server, (), (), (), ())
 };
 
@@ -66,6 +70,7 @@ struct Client {
       ctx.fact(Echoed{number, reply.value});
     }
     report(ordain::OpPhase::ok, ctx);
+    if (ctx.config().sloppy) report(ordain::OpPhase::ok, ctx);
     on_start(ctx);
   }
   void report(ordain::OpPhase phase, Ctx& ctx) const {
@@ -90,9 +95,11 @@ struct Faithful : ordain::Hears<Faithful, Echoed> {
 };
 
 void register_protocol(ordain::Registry& registry) {
-  ordain::Protocol protocol = ordain::make_protocol<Server>(
-      "echo", "A server echoes numbers.",
-      ordain::Table<Config>("echo").field("renamed", &Config::renamed, "report another fact"));
+  ordain::Protocol protocol =
+      ordain::make_protocol<Server>("echo", "A server echoes numbers.",
+                                    ordain::Table<Config>("echo")
+                                        .field("renamed", &Config::renamed, "report another fact")
+                                        .field("sloppy", &Config::sloppy, "make two mistakes"));
   ordain::add_clients<Client>(
       protocol, {"numbers", "", nullptr},
       [](const ordain::ClusterPlan& plan) { return plan.config_as<Config>(); });

@@ -29,8 +29,9 @@ const std::vector<VersionSpelling> kVersionSpellings{
     {"engine != \""},
     {"rules() ==", {kTokenReader}},
     {"rules() !="},
-    // A property declares its release, as a quirk's row does.
-    {"is_earlier_engine(", {"sim/run/engine_version.h", "sim/scenario/loader.cc"}},
+    // These ask what the format of a saved file could hold.
+    {"is_earlier_engine(",
+     {"sim/run/engine_version.h", "sim/scenario/loader.cc", "tools/api/replay_search.cc"}},
     // The readers of files, saved runs and tokens, and the reports.
     {"::of_engine(",
      {"sim/scenario/", kTokenReader, "sim/explore/campaign/campaign_header.h",
@@ -40,7 +41,8 @@ const std::vector<VersionSpelling> kVersionSpellings{
       "tools/programs/grader/lab/lab.cc", "tools/programs/grader/lab/check_lab_tests.cc"}},
     {".are_old()",
      {"sim/scenario/", kTokenReader, "tools/programs/grader/lab/check_lab_tests.cc", "tools/cli/",
-      "tools/api/fuzz.cc"}}};
+      "tools/api/fuzz.cc", "tools/files/saved_program.h", "tools/programs/harness_flags.cc",
+      "tools/programs/nemesis.cc"}}};
 
 bool declares_released_field(std::string_view line) {
   return line.ends_with("semantics = FaultSemantics::current;") ||

@@ -20,7 +20,7 @@ constexpr const char *kObserved = "/observed", *kSampled = "/sampled";
 constexpr const char *kSingleServer = "/single server", *kLimited = "/max_down";
 constexpr const char* kCommand = "/command";
 // These prefixes precede the word of a kind, a written fault, and that fault with its reason.
-constexpr const char *kNamed = "/named ", *kActed = "/acted ", *kIdle = "/idle ";
+constexpr const char *kNamed = "/named:", *kActed = "/acted:", *kIdle = "/idle:";
 
 bool took_effect(const StruckFault& fault, const FaultRow& row) {
   const bool found_no_node =
