@@ -338,8 +338,9 @@ bool is_staged(const Scenario& scenario) {
 }
 
 bool is_sampled(const Scenario& scenario) {
+  const Value* swarm = scenario.tree.find("swarm");
   return !scenario.swarm.empty() || !scenario.drawn.empty() ||
-         scenario.tree.find("swarm") != nullptr ||
+         (swarm != nullptr && !(swarm->is(Value::Kind::object) && swarm->keys.empty())) ||
          (scenario.story && (scenario.story->is_workload || scenario.story->is_drawn));
 }
 
