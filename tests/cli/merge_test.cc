@@ -76,7 +76,7 @@ TEST(Merge, AShardKnowsItselfByWhatItsJobSays) {
       {{"SLURM_ARRAY_TASK_ID=3", "SLURM_ARRAY_TASK_MIN=3", "SLURM_ARRAY_TASK_COUNT=1"},
        "/8",
        "3/8"},
-      {{"SLURM_PROCID=0", "SLURM_NTASKS=8"}, "", ""},  // a script's own step is no launcher
+      {{"SLURM_PROCID=0", "SLURM_NTASKS=8"}, "", "0/1"},  // a script's own step is one task
       {{"SLURM_PROCID=5", "SLURM_STEP_NUM_TASKS=8"}, "", "5/8"},
       {{"OMPI_COMM_WORLD_RANK=1", "OMPI_COMM_WORLD_SIZE=4", "SLURM_PROCID=0"}, "", "1/4"},
       {{"JOB_COMPLETION_INDEX=2"}, "/3", "2/3"},

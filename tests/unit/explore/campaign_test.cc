@@ -337,7 +337,7 @@ TEST(Campaign, TranslatesKnownFailuresAndAMissingModel) {
   std::string bytes = encode_summary(old);
   EXPECT_EQ(decode_summary(bytes).probes, old.probes);  // in a new record, they are a program's own
   // Release 0.10 wrote no more.
-  bytes.resize(bytes.size() - 28 * sizeof(uint64_t) - std::strlen("none"));
+  bytes.resize(bytes.size() - 29 * sizeof(uint64_t) - std::strlen("none"));
   const RunSummary read = decode_summary(encode_summary(decode_summary(bytes)));
   EXPECT_TRUE(read.probes.empty());
   EXPECT_EQ(read.evidence.known_failures, (std::map<std::string, uint64_t>{{"a\"b", 1}}));

@@ -11,8 +11,8 @@
 namespace ordain::maelstrom {
 namespace {
 
-// The n-th line of a script happens at n * 10 ms: "n1 elected 2", "n0 appended 1 2 a". Parts that
-// a semicolon separates happen in one step, and "fsync", "send" (to n2) and "to n1" are parts too.
+// The n-th line of a script happens at 100 + n * 10 ms: "n1 elected 2", "n0 appended 1 2 a". Parts
+// that a semicolon separates happen in one step. "fsync", "send" (to n2) and "to n1" are parts too.
 using Script = std::vector<std::string>;
 
 std::string fact_line(const std::string& part) {
@@ -51,11 +51,11 @@ class ScriptedProgram final : public Program {
 
   ProgramOutput step(const ProgramInput& input) override {
     ProgramOutput out{{{}}};
-    const int64_t time = input.now + input.wall_offset - ProgramLauncher::kHeadStart;
+    const int64_t time = input.now + input.wall_offset - ProgramLauncher::kHeadStart - kStart;
     if (!input.text.empty() && id_.empty()) {
       id_ = Message::parse(input.text).dest();
       send(out, "c0", R"({"type":"init_ok","in_reply_to":1})");
-      next_ = static_cast<size_t>(time / kGap);
+      next_ = static_cast<size_t>(std::max<int64_t>(time, 0) / kGap);
     }
     for (; next_ < script_->size() && due() <= time; ++next_) {
       if (!(*script_)[next_].starts_with(id_)) continue;
@@ -69,6 +69,8 @@ class ScriptedProgram final : public Program {
   std::unique_ptr<Program> copy() override { return std::make_unique<ScriptedProgram>(*this); }
 
  private:
+  // Every server has had its init by then, and no clock's offset changes a line's millisecond.
+  static constexpr int64_t kStart = 100'100'000;
   static constexpr int64_t kGap = 10'000'000;
   int64_t due() const { return static_cast<int64_t>(next_ + 1) * kGap; }
   void send(ProgramOutput& out, const std::string& to, const std::string& body) const {
@@ -110,7 +112,7 @@ std::string violation_of(Script script, const std::string& more = R"("faults": [
   Registry registry;
   registry.add(protocol(std::make_shared<ScriptedLauncher>(std::move(script))));
   const std::string text = R"({"name": "facts", "protocol": "maelstrom", "nodes": 3,
-      "duration": "1s", "disk": {"latency": "4ms"}, "clients": {"count": 0},
+      "duration": "1100ms", "disk": {"latency": "4ms"}, "clients": {"count": 0},
       "network": {"delay": "1ms"}, )" +
                            more + "}";
   const RunResult result = prepare_run(load_scenario(text, "facts", registry), registry).run({});
@@ -126,7 +128,7 @@ Script after_commit(const Script& more) {
 }
 
 // n0 crashes 2 ms after the script's first line, in the middle of an fsync.
-constexpr const char* kEarlyCrash = R"("faults": [{"at": "12ms", "crash": "n0", "for": "1ms"}])";
+constexpr const char* kEarlyCrash = R"("faults": [{"at": "112ms", "crash": "n0", "for": "1ms"}])";
 
 TEST(ReportedFacts, EachBrokenRuleIsNamed) {
   const std::vector<std::pair<Script, std::string>> cases{
@@ -258,7 +260,7 @@ TEST(ReportedFacts, RaftFactsNeedMessages) {
               {after_votes({"n0 elected 1; appended 1 1 a; to n1", "n1 appended 1 1 a; to n0",
                             "n0 committed 1", "n2 snapshot 1 1"}),
                "commit_truth: n2 has a snapshot"}});
-  expect_all(reporting("raft", R"("faults": [{"at": "15ms", "partition": {"isolate": "n0"}}])"),
+  expect_all(reporting("raft", R"("faults": [{"at": "115ms", "partition": {"isolate": "n0"}}])"),
              {{after_votes({"n0 elected 1"}), no_vote}});
   expect_all(reporting("raft", kEarlyCrash), {{{"n0 term 1", "n0 snapshot 60 1"}, "commit_truth"}});
 }
@@ -279,10 +281,10 @@ TEST(ReportedFacts, AnyChainOfMessagesSuffices) {
 
 TEST(ReportedFacts, AReportThatACrashLostAccusesNoServer) {
   expect_all(
-      reporting("raft", crash_of("n1", "22ms")),
+      reporting("raft", crash_of("n1", "122ms")),
       {{{"n0 voted 1 n0; to n1", "n1 voted 1 n0; fsync", "n1 term 1; to n0", "n0 elected 1"}, ""}});
   expect_all(
-      reporting("raft", crash_of("n0", "32ms")),
+      reporting("raft", crash_of("n0", "132ms")),
       {{after_votes({"n0 elected 1; appended 1 1 a; fsync", "n0 term 1; appended 1 1 a"}), ""},
        {after_votes({"n0 elected 1; to n1; fsync; appended 1 1 a", "n1 appended 1 1 a"}), ""}});
 }
@@ -337,8 +339,8 @@ TEST(DeclaredFacts, AKeyHasOneValue) {
       {{{"n0 chosen 1 a", "n1 chosen 2 b; chosen 1 a"}, ""},
        {{R"(n0 chosen 1 {"a":1,"b":2})", R"(n1 chosen 1 {"b":2,"a":1.0})"}, ""},
        {{"n0 chosen 1 7", R"(n1 chosen 1 "7")"},
-        "rule: n1 reported chosen (ballot 1, value \"7\") at 0.020s, but n0 had reported chosen "
-        "(ballot 1, value 7) at 0.010s"},
+        "rule: n1 reported chosen (ballot 1, value \"7\") at 0.120s, but n0 had reported chosen "
+        "(ballot 1, value 7) at 0.110s"},
        {{"n0 chosen 1"}, "well_formed"},
        {{"n0 chosen a a"}, "well_formed"},
        {{"n0 moved n3 own true"}, "well_formed"},
@@ -353,8 +355,8 @@ TEST(DeclaredFacts, AnOrderHoldsAcrossACrashThatAFactTriggers) {
   const Script forgets{"n0 promised 2", "n0 promised 1"};
   expect_all(declaring(rule, crash),
              {{forgets,
-               "rule: n0 reported promised (ballot 1) at 0.020s, but it had reported "
-               "promised (ballot 2) at 0.010s, before it crashed"},
+               "rule: n0 reported promised (ballot 1) at 0.120s, but it had reported "
+               "promised (ballot 2) at 0.110s, before it crashed"},
               {{"n0 promised 2", "n0 promised 2", "n1 promised 1"}, ""}});
   expect_all(declaring(rule + R"(, "forget_at_crash": true)", crash),
              {{forgets, ""}, {{"n0 promised 3; promised 1"}, "rule"}});
@@ -364,7 +366,7 @@ TEST(DeclaredFacts, AnOrderHoldsAcrossACrashThatAFactTriggers) {
 
 TEST(DeclaredFacts, AMajorityCountsEachServerOnceAndOnlyIfItsMessageArrived) {
   const std::string chosen = "n0 accepted 1 a; chosen 1 a";
-  const std::string but = R"(rule: n0 reported chosen (ballot 1, value "a") at 0.030s, but )";
+  const std::string but = R"(rule: n0 reported chosen (ballot 1, value "a") at 0.130s, but )";
   expect_all(
       declaring(R"("fact": "chosen", "needs": {"fact": "accepted",
       "same": ["ballot", "value"], "from": "majority", "delivered": true})"),
@@ -373,7 +375,7 @@ TEST(DeclaredFacts, AMajorityCountsEachServerOnceAndOnlyIfItsMessageArrived) {
        {{"n1 accepted 1 b; to n0", "n0 accepted 1 a", chosen},
         but +
             R"(only n0 had reported accepted (ballot 1, value "a"); 2 servers are needed; )"
-            R"(the closest match is that n1 reported accepted (ballot 1, value "b") at 0.010s)"}});
+            R"(the closest match is that n1 reported accepted (ballot 1, value "b") at 0.110s)"}});
 }
 
 TEST(DeclaredFacts, RelationsSelectTheEarlierFact) {
@@ -387,7 +389,7 @@ TEST(DeclaredFacts, RelationsSelectTheEarlierFact) {
       {"fact": "moved", "match": {"to": "node"}, "where": {"kind": "own", "last": true}}])"),
       {{{"n0 promised 1; promised 2; moved n1 own true", "n1 promised 5"}, ""},
        {{"n0 promised 1; moved n1 copy true", "n1 promised 2"},
-        "rule: n1 reported promised (ballot 2) at 0.020s, but it had not reported promised (ballot "
+        "rule: n1 reported promised (ballot 2) at 0.120s, but it had not reported promised (ballot "
         "1), and no server had reported moved (kind \"own\", last true, to n1)"}});
 }
 
@@ -404,7 +406,7 @@ Script with_late_line(Script script, size_t number, const std::string& line) {
 
 TEST(DeclaredFacts, ADeadlineCountsFromHealing) {
   const Script open{"n0 accepted 1 a"};
-  const std::string fact = R"(n0 reported accepted (ballot 1, value "a") at 0.010s, but )";
+  const std::string fact = R"(n0 reported accepted (ballot 1, value "a") at 0.110s, but )";
   expect_all(
       declaring(eventually(R"(, "within": "55ms")")),
       {{with_late_line(open, 105, "n1 chosen 1 a"), ""},
@@ -422,7 +424,7 @@ TEST(DeclaredFacts, ADeadlineCountsFromHealing) {
 
 TEST(DeclaredFacts, ADeadlineMayApplyDuringFaults) {
   const std::string rule = eventually(R"(, "within": "25ms", "during_faults": true)");
-  const std::string crash = R"("faults": [{"at": "15ms", "crash": "n0"}])";
+  const std::string crash = R"("faults": [{"at": "115ms", "crash": "n0"}])";
   const Script open{"n0 accepted 1 a"}, late = with_late_line({}, 99, open[0]);
   expect_all(declaring(rule, crash), {{with_late_line(open, 3, "n1 chosen 1 a"), ""},
                                       {with_late_line(open, 4, "n1 chosen 1 a"), "rule"}});
@@ -437,8 +439,8 @@ TEST(DeclaredFacts, CountsApplyToEachGroup) {
       declaring(R"("fact": "promised", "at_most": 2, "distinct": "ballot", "per": "node")"),
       {{{"n0 promised 1; promised 2; promised 1", "n1 promised 3"}, ""},
        {{"n0 promised 1; promised 2", "n0 promised 3"},
-        "rule: n0 reported promised (ballot 3) at 0.020s, which makes 3 values of ballot for node "
-        "n0, and the limit is 2; before that, n0 reported promised (ballot 2) at 0.010s"}});
+        "rule: n0 reported promised (ballot 3) at 0.120s, which makes 3 values of ballot for node "
+        "n0, and the limit is 2; before that, n0 reported promised (ballot 2) at 0.110s"}});
   expect_all(declaring(R"("fact": "promised", "at_most": 1)"),
              {{{"n0 promised 1; promised 1"}, "rule"}});
   expect_all(declaring(R"("fact": "promised", "at_least": 1, "per": "node")"),
@@ -446,7 +448,7 @@ TEST(DeclaredFacts, CountsApplyToEachGroup) {
                "rule: still pending: the fact promised has 0 reports for node n1"}});
   const std::string copies =
       R"("fact": "promised", "at_least": 2, "distinct": "node", "per": "ballot")";
-  const std::string crash = R"("faults": [{"at": "15ms", "crash": "n0"}])";
+  const std::string crash = R"("faults": [{"at": "115ms", "crash": "n0"}])";
   const Script twice{"n0 promised 1", "n1 promised 1"};
   expect_all(declaring(copies, crash),
              {{twice, ""}, {{}, "rule"}, {{"n0 promised 1; promised 1"}, "rule"}});

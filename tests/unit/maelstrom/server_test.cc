@@ -71,13 +71,15 @@ RunResult run_with_init_time(Duration time) {
 
 TEST(MaelstromServer, HoldsRequestsAndPeersMessagesUntilItHasInitialized) {
   EXPECT_EQ(run_with_init_time(milliseconds(900)).verdict, Verdict::pass);
+  EXPECT_EQ(run_with_init_time(milliseconds(1500)).verdict, Verdict::pass);
 }
 
-TEST(MaelstromServer, DeliversPeersMessagesToAnInitThatTakesOverASecond) {
-  const RunResult result = run_with_init_time(milliseconds(1500));
+TEST(MaelstromServer, DeliversPeersMessagesToAnInitThatTakesOverNineSeconds) {
+  const RunResult result = run_with_init_time(milliseconds(9500));
   ASSERT_EQ(result.violations.size(), 1U);
   EXPECT_EQ(result.violations[0].property, "no_crash");
-  EXPECT_EQ(result.violations[0].time, Time{seconds(1).ns});
+  EXPECT_GE(result.violations[0].time, Time{seconds(9).ns});
+  EXPECT_LT(result.violations[0].time, Time{milliseconds(9020).ns});  // init is up to 20 ms late
   EXPECT_NE(result.violations[0].reason.find("Error: no id yet"), std::string::npos);
 }
 

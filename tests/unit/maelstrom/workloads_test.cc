@@ -273,7 +273,12 @@ TEST(MaelstromWorkloads, WithoutEvidenceTheRunIsUndecided) {
   const Tamper silent_n2 = [](const Message& request, Value& reply) {
     if (request.dest() == "n2" && request.type() == "read") drop(reply);
   };
-  EXPECT_TRUE(has(outcome({"g-set", true, silent_n2}),
+  EXPECT_TRUE(
+      has(outcome({"g-set", true, silent_n2}), "undecided: operations_succeed: n2 is stuck"));
+  const Tamper refusing_n2 = [](const Message& request, Value& reply) {
+    if (request.dest() == "n2" && request.type() == "read") fail_with(11)(reply);
+  };
+  EXPECT_TRUE(has(outcome({"g-set", true, refusing_n2}),
                   "undecided: operations_succeed: no final read at n2"));
 }
 
@@ -297,7 +302,8 @@ TEST(MaelstromWorkloads, AMalformedReplyNamesItsField) {
   EXPECT_TRUE(has(with("kafka", "poll", "msgs", R"({"0": [1]})"), "[offset, message] pairs"));
 }
 
-std::vector<std::string> invocations(const std::vector<std::string>& settings) {
+std::vector<std::string> invocations(std::vector<std::string> settings) {
+  settings.emplace_back("/config/closing_operations=false");  // they do not count as operations
   std::vector<std::string> out;
   for (const OpRecord& record : run_stores({"lin-kv", true, {}, settings}).history) {
     if (record.op.phase != OpPhase::invoke) continue;

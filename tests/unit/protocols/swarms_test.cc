@@ -24,10 +24,14 @@ const std::map<std::string, std::string> kExceptions{
     {"ring_store/swarm_placement", "the protocol sends no messages"},
     {R"(mapreduce /config/header=false)", kFileFormat},
     {R"(mapreduce /config/header=true)", kFileFormat},
+    {R"(mapreduce /config/total=false)", kFileFormat},
+    {R"(mapreduce /config/total=true)", kFileFormat},
     {R"(mapreduce /config/decimal="point")", kFileFormat},
     {R"(mapreduce /config/decimal="comma")", kFileFormat},
     {R"(rdd /config/header=false)", kFileFormat},
     {R"(rdd /config/header=true)", kFileFormat},
+    {R"(rdd /config/total=false)", kFileFormat},
+    {R"(rdd /config/total=true)", kFileFormat},
     {R"(rdd /config/decimal="point")", kFileFormat},
     {R"(rdd /config/decimal="comma")", kFileFormat}};
 
