@@ -113,17 +113,19 @@ bool has_idle_unsent(const FaultRule& rule, uint32_t id, const RunResult& result
   });
 }
 
-// A scenario that `ordain test` has saved has many timed rules of each kind, which may overlap, and
-// some that only a share of its runs have.
+// A scenario that `ordain test` has saved has many rules of each kind with sampled times, which may
+// overlap, and some that only a share of its runs have.
 bool is_one_of_a_schedule(const FaultRule& rule, const Scenario& scenario,
                           const RunResult& result) {
   if (scenario.nodes.subject() == TestSubject::protocol || scenario.story) return false;
   const auto is_alike = [&](const StruckFault& fault) {
     return fault.action.text().name == rule.action.text().name && has_effect(fault, scenario);
   };
+  const bool has_sampled_time =
+      rule.trigger.kind == TriggerKind::every ||
+      (rule.trigger.kind == TriggerKind::at && rule.trigger.after_high.ns > 0);
   return !is_in_every_run(rule) ||
-         (rule.trigger.kind != TriggerKind::fact &&
-          std::any_of(result.struck.begin(), result.struck.end(), is_alike));
+         (has_sampled_time && std::any_of(result.struck.begin(), result.struck.end(), is_alike));
 }
 
 FaultEffect outcome_of(const FaultRule& rule, uint32_t id, const Scenario& scenario,

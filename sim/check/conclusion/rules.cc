@@ -32,8 +32,10 @@ std::string before_healing(const RuleInput& in) {
   const std::string advice =
       R"(; raise --time-limit, or give a server that starts slowly "ports" or "ready" in a )"
       R"(cluster file, or raise that file's "startup")";
-  if (in.has_faults)
-    return "no operation succeeded before the faults ended, so they tested nothing" + advice;
+  if (in.has_faults) {
+    return "no operation succeeded before the faults ended, so they tested nothing" + advice +
+           "; if the faults are too frequent, raise --nemesis-interval too";
+  }
   if (in.ok_after_healing == 0 || in.engine.has(quirk::late_clusters_pass)) return "";
   return "the first operation succeeded only after the time limit" + advice;
 }
