@@ -20,13 +20,25 @@ class ServerFileUse {
   void take(const FileChange& change, bool is_serving, bool is_restarted) {
     if (change.kind == FileChangeKind::sync) synced_.insert(change.inode);
     syncs_all_ = syncs_all_ || change.kind == FileChangeKind::sync_all;
-    if (is_restarted) return;
     const bool is_write = change.kind == FileChangeKind::write;
-    if (is_write && !is_serving) {
+    if (change.kind == FileChangeKind::resize && is_restarted && appended_.contains(change.inode)) {
+      candidates_.erase(change.inode);
+      state_.erase(change.inode);
+    }
+    if (is_restarted) return;
+    if (is_write && is_serving) appended_.erase(change.inode);
+    if (is_write && !is_serving && !appended_.contains(change.inode)) {
       candidates_.erase(change.inode);
     } else if (is_write || (change.kind == FileChangeKind::create && S_ISREG(change.mode))) {
       candidates_.insert(change.inode);
     }
+  }
+
+  // A journal may get only its header before the first kill. A pid file may be appended to as
+  // well, but each start truncates it.
+  void note_append(uint64_t inode) {
+    appended_.insert(inode);
+    candidates_.insert(inode);
   }
 
   // A scratch file is written again before it is read.
@@ -44,6 +56,7 @@ class ServerFileUse {
 
  private:
   std::set<uint64_t> candidates_, state_, synced_;
+  std::set<uint64_t> appended_;  // before the work, and not written during it
   bool syncs_all_ = false;
 };
 
@@ -56,6 +69,7 @@ StoredState observe_stored_state(const Registry& registry, const Scenario& scena
   std::map<std::string, ServerFileUse> servers;
   bool is_serving = false, is_restarted = false, is_done = false;
   const runner::FileCallWatch watch([&](const runner::FileCall& call) {
+    if (!is_serving && call.is_append) servers[call.node].note_append(call.written_inode);
     const auto server = servers.find(call.node);
     if (is_restarted && server != servers.end()) server->second.take_after_restart(call);
   });
@@ -84,6 +98,8 @@ StoredState observe_stored_state(const Registry& registry, const Scenario& scena
   }
   StoredState out;
   for (const auto& [name, use] : servers) {
+    if (const auto node = scenario.nodes.find(name); !node || !scenario.nodes.is_server(*node))
+      continue;
     if (use.stores_state()) out.stored.push_back(name);
     if (use.syncs_state()) out.synced.push_back(name);
   }

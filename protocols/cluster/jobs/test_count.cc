@@ -33,13 +33,16 @@ void TestCount::note(bool has_run, std::string_view line) {
 
 // A package's binary ends with PASS even if it has run nothing. The go command then adds a line.
 void TestCount::read_go(std::string_view line) {
-  if (line.starts_with("--- SKIP: ") || line == "testing: warning: no tests to run") {
+  if (line == "testing: warning: no tests to run") {  // on stderr, so it may follow its PASS
+    note(false, line);
+    --go_passes_;
+  } else if (line.starts_with("--- SKIP: ")) {
     note(false, before(line, " ("));
     is_go_package_judged_ = true;
   } else if (line.starts_with("--- PASS: ") || line.ends_with(" ns/op")) {
     note(true, line);
   } else if (line == "PASS") {
-    has_run_ = has_run_ || !std::exchange(is_go_package_judged_, false);
+    if (!std::exchange(is_go_package_judged_, false)) ++go_passes_;
     has_go_result_ = true;
   } else if (line.starts_with("ok  \t")) {
     if (!std::exchange(has_go_result_, false)) note(!line.ends_with("[no tests to run]"), line);

@@ -14,7 +14,9 @@ class TestCount {
 
   // Returns the last line that reports a lack of tests or a skipped one, or "" if there is none or
   // any test has run.
-  std::string lack_of_tests() const { return has_run_ || has_tap_result_ ? "" : lack_; }
+  std::string lack_of_tests() const {
+    return has_run_ || has_tap_result_ || go_passes_ > 0 ? "" : lack_;
+  }
 
  private:
   void note(bool has_run, std::string_view line);
@@ -26,7 +28,8 @@ class TestCount {
   bool has_run_ = false;
   bool has_tap_result_ = false;  // the summary of Node.js may overrule it
   std::string lack_;
-  // Of the current package: a line has reported a lack of tests, and its binary has ended.
+  int go_passes_ = 0;  // the packages that passed, less those without a test
+  // Of the current package: a line has reported a skipped test, and its binary has ended.
   bool is_go_package_judged_ = false, has_go_result_ = false;
   std::string unittest_total_;  // "Ran 2 tests", until the result follows
   bool has_unittest_pass_ = false;

@@ -24,6 +24,7 @@ case_no_test() { # slow
   printed 4 'test result: ok. 0 passed; 0 failed; 1 ignored; 0 measured; 0 filtered out'
   printed 4 '1..1\nok 1 - a # SKIP no database'
   printed 4 '1..0 # SKIP'
+  printed 4 'PASS\ntesting: warning: no tests to run'
   printed 4 '--- SKIP: TestDb (0.00s)\nPASS\nok  \tdb\t0.1s\n?   \tcmd\t[no test files]'
   printed 4 'ok  \tdb\t0.1s [no tests to run]'
   exits 4 "$ORDAIN" test --no-store --runs 2 -j 1 -- sh -c 'echo no tests ran in 0.01s; exit 5'
@@ -76,6 +77,7 @@ case_auto() { # slow cpu=60
     done
   done
   tested 1 buffers "${auto[@]}"
+  tested 1 buffers_after_header "${auto[@]}"
   tested 1 syncs_once "${auto[@]}"
   exits 0 "$ORDAIN" replay store/latest --bin "$python" -- -SB node.py syncs_once
 }

@@ -12,11 +12,14 @@ if MODE == "log":  # like a rotating log
     with open("pid", "a+") as pid:
         pid.seek(0)
         pid.read()
+        pid.truncate(0)
         pid.write(f"{os.getpid()}\n")
-elif MODE in ("buffers", "flushes", "syncs_once", "syncs"):
+elif MODE in ("buffers", "buffers_after_header", "flushes", "syncs_once", "syncs"):
     file = open("wal", "a+")
     file.seek(0)
     data = dict(json.loads(line) for line in file if line.endswith("]\n") and "\0" not in line)
+    if MODE == "buffers_after_header":
+        print(file=file, flush=True)
     if MODE.startswith("syncs"):
         file.write("\n")
         file.flush()
@@ -28,7 +31,7 @@ def store(key, value):
     data[key] = value
     if file:
         file.write(json.dumps([key, value]) + "\n")
-    if file and MODE != "buffers":
+    if file and not MODE.startswith("buffers"):
         file.flush()
     if MODE in ("log", "syncs"):
         os.fsync(file.fileno())

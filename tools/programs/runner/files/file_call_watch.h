@@ -14,6 +14,7 @@ struct FileCall {
   bool is_send = false;  // a write of a message, which shows its order among the file calls
   // The numbers of the node's files that it reads or maps, and writes; 0: none.
   uint64_t read_inode = 0, written_inode = 0;
+  bool is_append = false;
 };
 
 // While one exists, the programs of this thread start cold, and report their calls to its listener.

@@ -116,7 +116,7 @@ class FileCallText {
     if (!call_.process.guest.empty()) text += " (by " + call_.process.guest + ')';
     FileCallWatch::report({call_.machine.node, std::move(text), is_send_,
                            use_ == FileUse::read || call_.number == SYS_mmap ? inode_ : 0,
-                           use_ == FileUse::write ? inode_ : 0});
+                           use_ == FileUse::write ? inode_ : 0, is_append_});
   }
 
  private:
@@ -196,7 +196,8 @@ class FileCallText {
     const uint64_t flags = number_after(details, "flags:", 8);
     if (offset_ < 0) offset_ = static_cast<int64_t>(number_after(details, "pos:", 10));
     if (use_ == FileUse::write) {
-      if ((flags & O_APPEND) != 0) offset_ = status.st_size;
+      is_append_ = (flags & O_APPEND) != 0;
+      if (is_append_) offset_ = status.st_size;
       return;
     }
     const uint64_t rest = std::max<int64_t>(status.st_size - offset_, 0);
@@ -205,7 +206,7 @@ class FileCallText {
 
   const Call& call_;
   FileUse use_;
-  bool is_listed_, is_send_ = false, is_device_ = false;
+  bool is_listed_, is_send_ = false, is_device_ = false, is_append_ = false;
   std::vector<std::string> parts_;
   int directory_ = AT_FDCWD;
   int64_t offset_ = -1;
