@@ -6,6 +6,7 @@
 #include "sim/base/error.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/explore/campaign/fault_account.h"
 #include "sim/explore/campaign/worker_runs.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/systems.h"
@@ -56,10 +57,26 @@ Conclusion failures_of_variants(const RunJob& job, const std::vector<Contender>&
 
 // A fault that waits for a fact may spare a variant, whose figures would then flatter it.
 bool spares_a_variant(const Conclusion& conclusion) {
-  return std::ranges::any_of(conclusion.reasons, [](const VerdictReason& reason) {
-    return is_listed(reason.rule,
-                     std::array{VerdictRule::faults, VerdictRule::story, VerdictRule::scenario});
+  return std::ranges::any_of(conclusion.reasons, [&](const VerdictReason& reason) {
+    // Random faults may excuse an expectation, but they are the same for each variant.
+    if (reason.rule == VerdictRule::story) return conclusion.evidence.story.disturbed == 0;
+    return reason.rule == VerdictRule::faults || reason.rule == VerdictRule::scenario;
   });
+}
+
+// A scenario may allow an idle fault, but then it must be idle in every variant.
+void require_equal_faults(const std::vector<Conclusion>& variants, api::CompareOutcome& outcome) {
+  const auto is_spared = [](const Conclusion& one) {
+    return !idle_written_faults(one.evidence).empty();
+  };
+  const auto spared = std::ranges::find_if(variants, is_spared);
+  if (!outcome.conclusion.passed() || spared == variants.end() ||
+      std::ranges::all_of(variants, is_spared))
+    return;
+  outcome.conclusion.add({VerdictRule::faults,
+                          "a fault spared " + outcome.variants[spared - variants.begin()].heading +
+                              ", but not every variant; give it a fixed time"});
+  outcome.status = outcome.conclusion.status();
 }
 
 // The scenario's faults were chosen for its own protocol.
@@ -216,6 +233,7 @@ Report run_comparison(RunJob& job) {
       in_jobs(job.jobs), job.registry, job.loaded(),
       {job.variants, job.seeds(), job.command.outage(), display.control()}, &of_variants);
   display.finish();
+  require_equal_faults(of_variants, outcome);
   warn_of_intolerant_variants(job, of_variants);
   job.printer.warn(job.warnings_of({}, outcome.conclusion));
   const Conclusion failures = failures_of_variants(job, outcome.variants, of_variants);
