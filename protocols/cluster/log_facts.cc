@@ -17,40 +17,6 @@ namespace {
 
 using hosting::DeclaredField;
 
-// Stands beside an invariant, which checks nothing unless a line matches the pattern of its fact.
-class InvariantInput final : public PropertyOf<InvariantInput> {
- public:
-  InvariantInput(std::string invariant, const FactType* fact)
-      : invariant_(std::move(invariant)), fact_(fact) {}
-  std::string_view name() const override { return invariant_; }
-  std::vector<const FactType*> facts() const override { return {fact_}; }
-  void on_fact(const FactEvent& /*event*/, Report& /*report*/) override { has_input_ = true; }
-  void finish(Report& report) override {
-    report.note_input("no log line matched the pattern of the fact " + std::string(fact_->name) +
-                          ", which " + invariant_ + " checks",
-                      has_input_);
-  }
-
- private:
-  std::string invariant_;
-  const FactType* fact_;
-  bool has_input_ = false;
-};
-
-// Returns the facts without which the invariant would hold although it has checked nothing.
-std::vector<const FactType*> needed_facts(const hosting::Invariant& rule) {
-  if (rule.is_count() && (rule.is_goal() || rule.limit == 0)) return {};
-  std::vector<const FactType*> out{rule.type};
-  if (rule.kind != hosting::Invariant::Kind::forbids) return out;
-  // A rule such as "no higher ballot" expects the line, and forbids only some of its values.
-  const auto compares = [](const auto& one) { return one.comparison != Comparison::equal; };
-  for (const hosting::EarlierFact& other : rule.earlier) {
-    if (std::any_of(other.relations.begin(), other.relations.end(), compares))
-      out.push_back(other.type);
-  }
-  return out;
-}
-
 std::optional<uint64_t> index_of_choice(const std::vector<std::string>& all,
                                         const std::string& text) {
   const auto found = std::find(all.begin(), all.end(), text);
@@ -211,15 +177,6 @@ Additions log_additions(const ClusterPlan& plan, const Layout& layout) {
     (server.has_faults ? servers : others).push_back(server.host.name);
   }
   Additions out = hosting::declared_additions(config.declarations, servers, others);
-  for (const hosting::Invariant& rule : config.declarations->invariants) {
-    const PropertyKind kind = rule.is_goal() ? PropertyKind::eventually : PropertyKind::always;
-    for (const FactType* fact : needed_facts(rule)) {
-      const auto make = [input = InvariantInput(rule.name, fact)](const ClusterPlan&) {
-        return input.clone();
-      };
-      out.properties.push_back({rule.name, rule.about, kind, make});
-    }
-  }
   for (const FactType* fact : out.facts) {
     out.properties.push_back({std::string(fact->name), "a log line matches this fact's pattern",
                               PropertyKind::sometimes, [fact](const ClusterPlan&) {

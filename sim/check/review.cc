@@ -143,9 +143,11 @@ std::string missing_inputs_text(const std::map<std::string, uint64_t>& inputs,
   }
   if (out.empty()) return out;
   if (subject == TestSubject::cluster) {
-    return out + R"(correct the pattern, test until the line occurs, or exclude the invariant )"
+    return out + R"(correct its log pattern, test until the line occurs, or exclude the invariant )"
                  R"(with "-NAME" in /properties)";
   }
+  if (subject == TestSubject::workload)
+    return out + R"(report it, or exclude the invariant with "-NAME" in /properties)";
   return out + R"(report it, exclude the property with "-NAME" in /properties, or list a )"
                "forbidden or rare fact in the protocol's coverage_exceptions";
 }

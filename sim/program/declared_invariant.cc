@@ -1,11 +1,47 @@
 #include "sim/program/declared_invariant.h"
 
+#include <algorithm>
+
 #include "sim/program/declared_count.h"
 #include "sim/program/declared_matches.h"
 #include "sim/program/declared_obligation.h"
 
 namespace ordain::hosting {
 namespace {
+
+// Stands beside an invariant, which checks nothing unless its fact is reported.
+class InvariantInput final : public PropertyOf<InvariantInput> {
+ public:
+  InvariantInput(std::string invariant, const FactType* fact)
+      : invariant_(std::move(invariant)), fact_(fact) {}
+  std::string_view name() const override { return invariant_; }
+  std::vector<const FactType*> facts() const override { return {fact_}; }
+  void on_fact(const FactEvent& /*event*/, Report& /*report*/) override { has_input_ = true; }
+  void finish(Report& report) override {
+    report.note_input("no node reported the fact " + std::string(fact_->name) + ", which " +
+                          invariant_ + " checks",
+                      has_input_);
+  }
+
+ private:
+  std::string invariant_;
+  const FactType* fact_;
+  bool has_input_ = false;
+};
+
+// Returns the facts without which the invariant would hold although it has checked nothing.
+std::vector<const FactType*> needed_facts(const Invariant& rule) {
+  if (rule.is_count() && (rule.is_goal() || rule.limit == 0)) return {};
+  std::vector<const FactType*> out{rule.type};
+  if (rule.kind != Invariant::Kind::forbids) return out;
+  // A rule such as "no higher ballot" expects the fact, and forbids only some of its values.
+  const auto compares = [](const auto& one) { return one.comparison != Comparison::equal; };
+  for (const EarlierFact& other : rule.earlier) {
+    if (std::any_of(other.relations.begin(), other.relations.end(), compares))
+      out.push_back(other.type);
+  }
+  return out;
+}
 
 // Checks each report against earlier ones.
 class DeclaredInvariant final : public PropertyOf<DeclaredInvariant> {
@@ -61,9 +97,18 @@ Additions declared_additions(const std::shared_ptr<const Declarations>& declarat
   for (const Invariant& invariant : declarations->invariants) {
     const auto rule =
         std::make_shared<const DeclaredRule>(DeclaredRule{invariant, names, servers.size()});
-    out.properties.push_back({rule->name, rule->about,
-                              rule->is_goal() ? PropertyKind::eventually : PropertyKind::always,
-                              [rule](const ClusterPlan&) { return property_of(rule); }});
+    const PropertyKind kind = rule->is_goal() ? PropertyKind::eventually : PropertyKind::always;
+    out.properties.push_back(
+        {rule->name, rule->about, kind, [rule](const ClusterPlan&) { return property_of(rule); }});
+  }
+  for (const Invariant& rule : declarations->invariants) {
+    const PropertyKind kind = rule.is_goal() ? PropertyKind::eventually : PropertyKind::always;
+    for (const FactType* fact : needed_facts(rule)) {
+      const auto make = [input = InvariantInput(rule.name, fact)](const ClusterPlan&) {
+        return input.clone();
+      };
+      out.properties.push_back({rule.name, rule.about, kind, make});
+    }
   }
   return out;
 }

@@ -125,8 +125,17 @@ def own_protocol(case):
         "protocol": "echo", "nodes": 1, "duration": "2s", "clients": {"count": 2, "operations": 6},
         "config": {"renamed": case.pick("renamed fact", False, True)},
         "faults": [case.fault({"crash": "n1"})]})
-    # One run may lack a property's input by chance, so only campaigns must notice that.
-    return case.campaign(case.options.echo, verbs=("fuzz", "shards"))
+    # One run may lack a property's input by chance, so only several must notice that.
+    return case.campaign(case.options.echo, verbs=("series", "fuzz", "shards"))
+
+
+def swarm(case):
+    rule = {"every": case.pick("late fault", "300ms", "50s"), "crash": "n1", "for": "100ms"}
+    case.write("scenario.json", {"protocol": "raft", "nodes": 3, "duration": "1s",
+                                 "clients": {"count": 1, "operations": 5},
+                                 "swarm": {"faults": [rule]}})
+    return case.call(case.options.ordain, "fuzz", "scenario.json", "--seed", case.seed(), "--runs",
+                     20, "--jobs", 1).returncode
 
 
 def node(case):
@@ -167,6 +176,7 @@ def command(case):
 
 OMISSIONS = {
     bundled: ("late fault", "renamed fact", *SHARD_OMISSIONS),
+    swarm: ("late fault",),
     story: ("renamed fact", "impossible never", "removed shard"),
     own_protocol: ("late fault", "renamed fact", "removed shard"),
     node: ("late fault", "removed shard"),

@@ -139,7 +139,6 @@ CampaignOutcome run_or_continue(const Registry& registry, const Scenarios& scena
   };
   campaign.verifies_programs = false;  // save_failures() does
   Warnings warnings;
-  for (const CampaignScenario& each : scenarios) add_continuation_warning(each.scenario, warnings);
   for (const CampaignScenario& each : scenarios) add_timing_warning(each.scenario, warnings);
   report_warnings(warnings);
   std::vector<VerdictReason> doubts;
@@ -168,7 +167,10 @@ CampaignOutcome run_or_continue(const Registry& registry, const Scenarios& scena
 Conclusion conclude_shard(const CampaignOutcome& shard) {
   CampaignOutcome runs{{}, shard.interrupted, ""};
   for (const ScenarioOutcome& each : shard.scenarios) {
-    if (each.failures.empty() && each.nondeterministic.empty()) continue;
+    const auto waits = [&](const DistinctFailure& one) { return is_incidental(one, each); };
+    if (each.nondeterministic.empty() &&
+        std::all_of(each.failures.begin(), each.failures.end(), waits))
+      continue;
     ScenarioOutcome& own = runs.scenarios.emplace_back(each);
     own.objections.clear();
     own.evidence = {};

@@ -127,7 +127,6 @@ std::vector<SeedsOutcome> run_planned_seeds(const Registry& registry,
   tallies.reserve(scenarios.size());
   for (const Scenario* scenario : scenarios) {
     Warnings warnings;
-    add_continuation_warning(*scenario, warnings);
     if (each > 1) add_timing_warning(*scenario, warnings);
     report_warnings(warnings);
     outcomes.emplace_back().seeds = {seeds.first, seeds.first};

@@ -5,17 +5,9 @@
 #include <vector>
 
 #include "sim/scenario/scenario.h"
-#include "sim/scenario/story/continuation.h"
 #include "tools/files/warning_sink.h"
 
 namespace ordain::api {
-
-// A summary cannot say in which runs a continuation has cancelled a check.
-inline void add_continuation_warning(const Scenario& scenario, Warnings& to) {
-  if (!has_continuation(scenario.tree)) return;
-  to.push_back({scenario.source + R"(: "continuation" can cancel the liveness check and a story's )"
-                                  "expectations; remove this key to check them"});
-}
 
 // The stories of older labs repeat one schedule.
 inline void add_timing_warning(const Scenario& scenario, Warnings& to) {

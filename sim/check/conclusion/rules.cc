@@ -167,7 +167,7 @@ std::string story(const RuleInput& in) {
   return (labels.size() == 1 ? "the expectation of " : "the expectations of ") +
          join(labels, ", ") + " held in no run" +
          (sum.disturbed == sum.runs
-              ? ", and every run was disturbed; a campaign of `fuzz` also has undisturbed runs"
+              ? ", and every run was disturbed; try more runs, or fewer faults"
               : "; try more runs");
 }
 

@@ -109,6 +109,7 @@ struct ScenarioOutcome {
   // The values of --seed for the runs that the time limit abandoned. They are not among `runs`.
   std::vector<std::string> unfinished_seeds{};
   std::string name{};  // of the scenario
+  bool expects_violation = false;
 };
 
 // A shorter campaign is not required to hit the probes of "reach", unless it cannot hit them.

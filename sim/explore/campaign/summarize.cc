@@ -30,7 +30,8 @@ void count_fault_rules(const Scenario& scenario, const RunResult& result, bool a
     }
     // A fault that waits for a recovery, a rare call or a datagram may have nothing to do.
     const bool is_optional =
-        aimed || !is_in_every_run(rule) || (of_swarm && scenario.swarm.has_every_kind) ||
+        aimed || (!is_in_every_run(rule) && scenario.nodes.subject() != TestSubject::protocol) ||
+        (of_swarm && scenario.swarm.has_every_kind) ||
         (awaits_single_message(rule.action) && rule.trigger.times != 1) ||
         (rule.crash_point && rule.action.target()->kind == TargetKind::reporter);
     if (is_optional && !effective.contains(id)) return;

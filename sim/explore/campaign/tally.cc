@@ -4,6 +4,7 @@
 
 #include "sim/base/quirks/campaigns.h"
 #include "sim/base/quirks/program_tests.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/check/conclusion/account_text.h"
 #include "sim/check/sanitizer_violation.h"
@@ -11,6 +12,7 @@
 #include "sim/explore/campaign/fault_account.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/undecided_label.h"
+#include "sim/scenario/always_checked.h"
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/lone_command.h"
 #include "sim/scenario/story/continuation.h"
@@ -68,6 +70,23 @@ void require_some_test(ScenarioOutcome& outcome) {
                                  "with --env, or in a Procfile's .env"});
 }
 
+// A rule of a swarm, or one with "share_of_runs", is absent from many runs. So one that has not
+// acted counts only after as many runs as a probe gets, or after a few if no rule has acted.
+std::string idle_sampled_faults(const Evidence& sum) {
+  constexpr uint64_t kFewRuns = 10;
+  std::vector<std::string> idle;
+  bool has_acted = false;
+  for (const auto& [label, runs] : sum.faults) {
+    if (!label.starts_with("/swarm/") && !label.starts_with("/faults/")) continue;
+    has_acted |= runs > 0;
+    if (runs == 0 && !label.ends_with("(heal)") && !label.ends_with("(release)"))
+      idle.push_back(label);
+  }
+  if (idle.empty() || sum.runs < (has_acted ? kRunsToReach : kFewRuns)) return "";
+  return join(idle, ", ") + " had no effect in " + count(sum.runs, "run") +
+         "; check the time and the trigger, or set /expect/idle_faults=true";
+}
+
 bool lacks_results(const RunSummary& undecided) {
   return row_of(undecided.undecided_by).lack == RunLack::results;
 }
@@ -96,11 +115,18 @@ bool ends_search(const RunSummary& failure) {
   return is_unfinished(failure) || rules.has(quirk::undecided_run_ends_search);
 }
 
+bool is_incidental(const DistinctFailure& failure, const ScenarioOutcome& outcome) {
+  const std::string& property = failure.violation.property;
+  return outcome.expects_violation && !failure.expected && !failure.is_undecided() &&
+         !is_always_checked(property) && !is_listed(property, {"no_hang", "no_exception"});
+}
+
 bool ends_search(const ScenarioOutcome& outcome) {
   constexpr uint64_t kFirstRuns = 10;
   uint64_t undecided = 0;
   bool are_idle = true;
   for (const DistinctFailure& failure : outcome.failures) {
+    if (is_incidental(failure, outcome)) continue;
     if (ends_search(failure.first)) return true;
     // Too many Byzantine servers leave liveness undecided, but safety is still being tested.
     if (failure.first.undecided_by == VerdictRule::liveness &&
@@ -125,6 +151,7 @@ Tally::Tally(const Scenario& scenario, Kind kind)
       draws_settings_(scenario.tree.at_pointer("/swarm/config") != nullptr) {
   if (input_.subject == TestSubject::cluster) cluster_clients_ = scenario.nodes.clients();
   outcome_.name = scenario.name;
+  outcome_.expects_violation = kind == Kind::search && expect_.verdict == Verdict::violation;
   input_.is_search = kind == Kind::search && !draws_story(scenario.tree);  // which needs no fault
   input_.is_single_run = kind == Kind::single || kind == Kind::shrunk;
   for (const ScenarioGroup& group : scenario.groups) {
@@ -141,8 +168,9 @@ Tally::Tally(const Scenario& scenario, Kind kind)
       scenario.story ? scenario.story->has_checks() : draws_story(scenario.tree);
   input_.has_continuation = has_continuation(scenario.tree);
   input_.may_be_blocked |= input_.story_has_checks;
-  input_.needs_inputs =
-      input_.subject == TestSubject::cluster ? scenario.repro() == nullptr : kind == Kind::search;
+  // A story need not concern every property.
+  input_.needs_inputs = kind == Kind::search || (kind == Kind::seeds && !scenario.story) ||
+                        (input_.subject == TestSubject::cluster && scenario.repro() == nullptr);
   take_demands(scenario);
   if (kind != Kind::search) return;
   reach_ = scenario.reach;
@@ -155,10 +183,13 @@ Tally::Tally(const Scenario& scenario, Kind kind)
 // Notes the faults and entries that must act in some run.
 void Tally::take_demands(const Scenario& scenario) {
   input_.may_be_idle = input_.is_single_run && (is_staged(scenario) || is_sampled(scenario));
+  loses_liveness_check_ = !input_.is_single_run && input_.has_continuation && scenario.liveness.on;
   if (is_staged(scenario)) return;
   mistakes_ = scenario_mistakes(scenario);
   demands_named_kinds_ = !input_.is_single_run || !scenario.requested.are_sampled;
   demands_written_faults_ = !input_.may_be_idle && !expects_idle_faults(scenario);
+  demands_sampled_faults_ = demands_written_faults_ && input_.subject == TestSubject::protocol &&
+                            !scenario.unexpanded && scenario.requested.rows.empty();
   if (input_.may_be_idle || !scenario.story || scenario.story->is_drawn) return;
   for (uint32_t i = 0; i < scenario.story->entries.size(); ++i) {
     const StoryEntry& entry = scenario.story->entries[i];
@@ -253,8 +284,16 @@ void Tally::apply_campaign_rules() {
   const bool has_idle_entry =
       sum.story.account && !idle_entries(*sum.story.account, input_.demanded_entries).empty();
   if (demands_written_faults_ && !has_idle_entry) input_.idle_fault = idle_written_faults(sum);
+  if (demands_sampled_faults_ && !has_idle_entry && input_.idle_fault.empty())
+    input_.idle_fault = idle_sampled_faults(sum);
   if (demands_named_kinds_ && input_.idle_fault.empty()) input_.idle_fault = idle_named_kinds(sum);
   outcome_.objections = apply_rules(input_, RuleScope::campaign, RuleScope::campaign);
+  if (loses_liveness_check_ &&
+      sum.recovered_runs + sum.detail.runs_without_liveness_property == 0) {
+    outcome_.objections.push_back({VerdictRule::liveness,
+                                   R"("continuation" cancelled the liveness check in every run; )"
+                                   R"(remove that key, or set "liveness" to false)"});
+  }
   std::erase_if(outcome_.objections,
                 [&](const VerdictReason& reason) { return excuses(kind_, reason.rule); });
 }
@@ -265,7 +304,7 @@ ScenarioOutcome Tally::finish() {
   const uint64_t runs = outcome_.runs;
   const auto is_expected = [](const DistinctFailure& failure) { return failure.expected; };
   if (kind_ == Kind::search && std::any_of(failures.begin(), failures.end(), is_expected)) {
-    for (auto& failure : failures) failure.expected |= failure.first.verdict != Verdict::undecided;
+    for (auto& failure : failures) failure.expected |= is_incidental(failure, outcome_);
   }
   if (input_.subject == TestSubject::cluster && outcome_.evidence.ok == 0) {
     for (auto& failure : failures)

@@ -36,6 +36,7 @@ class Tally {
   std::vector<std::string> reach_;
   bool draws_settings_;
   bool demands_written_faults_ = false, demands_named_kinds_ = false;
+  bool demands_sampled_faults_ = false, loses_liveness_check_ = false;
   std::vector<uint32_t> demanded_checks_;  // the expectations among RuleInput::demanded_entries
   std::vector<Problem> mistakes_;
   std::vector<NodeId> cluster_clients_;
@@ -51,6 +52,10 @@ bool ends_search(const RunSummary& failure);
 // Returns whether any of the failures does, or the first ten runs were all undecided. Runs in which
 // too few operations succeeded do not end the search by themselves: they have tested nothing.
 bool ends_search(const ScenarioOutcome& outcome);
+
+// Returns whether a search for an expected violation continues past this other one, which then
+// counts only if the expected one is never found. A crash or a hang always counts.
+bool is_incidental(const DistinctFailure& failure, const ScenarioOutcome& outcome);
 
 bool has_violation(const ScenarioOutcome& outcome);
 

@@ -155,8 +155,11 @@ class GradedRuns {
   // Applies the rules about a whole campaign. A test's own minimums replace those on progress.
   void judge_together() {
     ScenarioOutcome runs = tally_.finish();
-    // Which of a lab's faults find their trigger depends on the student's design.
-    std::erase_if(runs.objections, [](const auto& one) { return one.rule == VerdictRule::faults; });
+    // Which of a lab's faults find their trigger depends on the student's design, and its tests
+    // share invariants that not all of them concern.
+    std::erase_if(runs.objections, [](const VerdictReason& one) {
+      return one.rule == VerdictRule::faults || one.rule == VerdictRule::property_input;
+    });
     const Conclusion all = conclude(runs);
     const Minimums& least = test_.progress;
     const bool has_minimums = least.ok > 0 || least.ok_share.num > 0 || !least.facts.empty();

@@ -136,3 +136,35 @@ case_ignored_checks() {
   grep -q 'live recording' stderr
   exits 0 "$ORDAIN" replay "$recording" --timeline
 }
+
+# A rule that only some runs have must act in one of them.
+case_sampled_rule_never_acts() {
+  echo '{"protocol": "raft", "nodes": 3, "clients": 1, "duration": "1s", "faults": [
+    {"when": {"fact": "elected"}, "pause": "n1", "for": "10ms", "share_of_runs": "50%"}]}' >s.json
+  exits 0 "$ORDAIN" fuzz s.json --runs 20 --jobs 1
+  sed -i s/elected/halted/ s.json
+  exits 4 "$ORDAIN" fuzz s.json --runs 20 --jobs 1
+  exits 0 "$ORDAIN" run s.json --seed 1
+}
+
+# A comparison is undecided if a fault spares one side, even if the scenario allows idle faults.
+case_spared_variant_with_idle_faults() {
+  exits 4 "$ORDAIN" run 2pc/coordinator_crash --compare 2pc,3pc --runs 2 --jobs 1 \
+    --set /expect/idle_faults=true
+}
+
+# A search for an expected violation continues past another one.
+case_search_passes_other_violations() { # slow
+  exits 0 "$ORDAIN" fuzz mutants/raft/stale_vote_resp --runs 20 --jobs 1 --until-failure --no-shrink
+}
+
+# A Maelstrom scenario's invariant needs its fact in some run of a campaign.
+case_invariant_of_node_without_input() {
+  echo '{"protocol": "maelstrom", "nodes": 1, "duration": "1s",
+    "clients": {"workload": "echo", "count": 1, "operations": 5},
+    "config": {"facts": {"led": {"term": "integer"}},
+               "invariants": {"one": {"fact": "led", "one": "node", "per": "term"}}}}' >s.json
+  node=(--bin /usr/bin/python3 --arg "$SCENARIOS/../tools/examples/maelstrom/python/echo.py")
+  exits 4 "$ORDAIN" fuzz s.json --runs 2 --jobs 1 "${node[@]}"
+  exits 0 "$ORDAIN" fuzz s.json --runs 2 --jobs 1 --set '/properties=["-one"]' "${node[@]}"
+}

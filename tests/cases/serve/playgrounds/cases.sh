@@ -69,8 +69,9 @@ case_cancelled_checks() {
   exits 4 "$ORDAIN" run "${cut[@]}" --format json
   holds "r['cancelled_checks'] == ['expectations', 'liveness']"
   exits 0 "$ORDAIN" run raft/stale_leader --seed 1 --set /continuation/until=30s
-  exits 0 "$ORDAIN" fuzz raft/leader_crash --runs 2 --seed 1 --set /continuation/until=3s
-  tr -s ' \n' ' ' <stderr | grep -q 'can cancel the liveness check'
+  exits 4 "$ORDAIN" fuzz raft/leader_crash --runs 2 --seed 1 --set /continuation/until=3s
+  tr -s ' \n' ' ' <stdout | grep -q 'cancelled the liveness check'
+  exits 0 "$ORDAIN" fuzz raft/leader_crash --runs 2 --set /continuation/until=3s --set liveness=false
 }
 
 # An entry for which the cluster was not built is refused.

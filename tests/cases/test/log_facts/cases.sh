@@ -106,7 +106,7 @@ case_invariant_without_input() {
   logs 'db1 laeds term 4' 'db1 is ready in 4'
   edit 'c["invariants"] = {"one_leader": {"fact": "elected", "one": "node", "per": "term"}}'
   cluster_test 4
-  says 'no log line matched the pattern of the fact elected, which one_leader checks'
+  says 'no node reported the fact elected, which one_leader checks'
   cluster_test 4 --runs 2
   cluster_test 0 --set '/properties=["-one_leader"]'
   edit 'facts["up"] = r"ready in (?<term>\d+)"
