@@ -347,8 +347,8 @@ Table<TableFormat> table_format_keys() {
              "whether a table's first row names its columns; not set: it does, but a table whose "
              "first row may be data is refused")
       .field("total", &TableFormat::total,
-             "whether a table's last row is a total, which is left out; not set: a table that may "
-             "end with one is refused")
+             "whether a table has a row of totals, which is left out; not set: a table that may "
+             "have one is refused")
       .field("decimal", &TableFormat::decimal,
              "the decimal mark in a table; not set: a point, or a comma that is detected between "
              "semicolons")

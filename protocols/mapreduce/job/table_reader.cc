@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "protocols/mapreduce/job/fields.h"
@@ -59,9 +60,12 @@ std::vector<std::string> header_names(const Row& row) {
 
 bool is_column_name(const std::string& column) { return !parse_u64(column); }
 
+bool is_called_total(const std::string& label) {
+  return label == "total" || label == "totals" || label == "grand total";
+}
+
 // Three small numbers such as 1, 2 and 3 are no evidence of a total, unless its label is.
 bool ends_with_total(const std::string& label, std::string_view records, char separator) {
-  if (label == "total" || label == "totals" || label == "grand total") return true;
   bool labelled = label.empty();
   for (const char* part : {"tot", "sum", "som", "gesamt", "subtotal", "overall"})
     labelled = labelled || label.starts_with(part);
@@ -272,8 +276,8 @@ class TableReader {
   }
 
   std::string convert() {
-    std::string out, last_key;
-    size_t last_record = 0;
+    std::string out, first_key, last_key;
+    std::set<size_t> totals;  // by their position among the records
     RowReader reader(text_, separator_, first_line_);
     Row row;
     if (has_header_) reader.next(row);
@@ -282,22 +286,40 @@ class TableReader {
       // Concatenated files repeat their header.
       if (has_header_ && width_ > 1 && row.fields == sample_[0].fields) continue;
       check_width(row);
-      last_record = out.size();
       for (const size_t column : columns_) append_column(row, column, out);
       const size_t width = std::max(row.width(), std::min(width_, row.fields.size()));
       for (size_t i = 0; columns_.empty() && i < width; ++i) append_column(row, i, out);
       out.back() = '\n';
       origin_.fields = std::max(origin_.fields, columns_.empty() ? width : columns_.size());
+      last_key = ascii_lower(row.fields[0]);
+      if (origin_.lines.empty()) first_key = last_key;
+      if (is_called_total(last_key)) totals.insert(origin_.lines.size());
       origin_.lines.push_back(row.line);
-      last_key = row.fields[0];
     }
-    if (out.empty()) return out;
-    if (format_.total.value_or(false)) {
-      out.resize(last_record);
-      origin_.lines.pop_back();
-    } else if (!format_.total && ends_with_total(ascii_lower(last_key), out, separator_)) {
-      doubt(origin_.lines.back(), "total", "the last row may be a total of the others",
+    if (out.empty() || !format_.total.value_or(true)) return out;
+    const size_t last = origin_.lines.size() - 1, second = out.find('\n') + 1;
+    if (ends_with_total(last_key, out, separator_)) {
+      totals.insert(last);
+    } else if (ends_with_total(first_key, out.substr(second) + out.substr(0, second), separator_)) {
+      totals.insert(0);
+    }
+    if (format_.total) return without_records(out, totals.empty() ? std::set{last} : totals);
+    if (!totals.empty()) {
+      doubt(origin_.lines[*totals.begin()], "total", "this row may be a total of the others",
             R"(set "total" to true to leave it out, or to false if it is data)");
+    }
+    return out;
+  }
+
+  std::string without_records(std::string_view records, const std::set<size_t>& places) {
+    std::string out;
+    const auto lines = std::exchange(origin_.lines, {});
+    for (size_t i = 0; i < lines.size(); ++i) {
+      const std::string_view record = records.substr(0, records.find('\n') + 1);
+      records.remove_prefix(record.size());
+      if (places.contains(i)) continue;
+      out += record;
+      origin_.lines.push_back(lines[i]);
     }
     return out;
   }
