@@ -346,9 +346,8 @@ programs::BoundCluster bind_file(const std::shared_ptr<ClusterFile>& file,
     file->hashes["the test flags of GOFLAGS"] = hex64(hash_of(go_test->read_goflags(*file)));
     limit_before_go_timeout = go_test->fit_time_limit(*file);
   } else if (go_test && !saved.is_repro && !GoTest(*go_test).read_goflags(*file).empty()) {
-    report_warning(
-        "the saved campaign ignored the test flags of GOFLAGS, so this one does too; replay its "
-        "new repros without them");
+    throw InputError("GOFLAGS", Problem{"", "the saved campaign ran without these test flags", "",
+                                        "remove them to continue it, or start a new campaign"});
   }
   if (go_test) go_test->replace_command(*file, output_of_job);
   check_programs(*file);

@@ -163,7 +163,8 @@ Marks grade_prepared(const Registry& registry, const Lab& lab, const GradeOption
     with_program.emplace(registry).replace(
         maelstrom::protocol(metered(program->launcher, meter), driver));
   } else if (!lab.runs_program() && !options.program.bin.empty()) {
-    report_warning("--bin is ignored: this lab grades scenario files");
+    throw InputError("--bin", Problem{"", "this lab grades scenario files, and runs no program", "",
+                                      "leave it out"});
   }
   std::unique_ptr<LabClusters> bound;
   if (runs_cluster && !prepared.instead_of_run)
