@@ -122,16 +122,18 @@ void try_calm_schedules(const Registry& registry, const Control& control, Eviden
 
 // A shrunk run names messages by their numbers and ends with its violation, so further messages
 // shift it. No fix of the 50 repros in scenarios/regressions adds a tenth to their events.
-bool has_further_events(const RunOutcome& run) {
+// Without a search, the schedule is the only evidence, and must fit exactly.
+bool has_other_events(const RunOutcome& run, bool has_search) {
   const Value* saved = run.scenario.tree.at_pointer("/repro/shrunk/events");
   const std::optional<uint64_t> events = saved != nullptr ? parse_count(saved->text) : std::nullopt;
+  if (!has_search) return events != run.result.events;
   return events && !run.scenario.liveness.on && run.result.events > *events + *events / 10;
 }
 
-// Without the unshrunk run, only the saved schedule leads to the bug, and only while it fits.
-void require_fitting_schedule(bool of_programs, ReplayOutcome& out) {
+// Without the unshrunk run, only the saved schedule is known to lead to the bug, while it fits.
+void require_fitting_schedule(bool has_search, ReplayOutcome& out) {
   std::string change;
-  if (!of_programs && has_further_events(out.run)) change = "it has further events";
+  if (has_other_events(out.run, has_search)) change = "it has other events";
   if (is_lone_command(out.run.scenario)) change = "any edit shifts a command's calls";
   if (!out.missed_faults.empty()) change = faults_not_injected(out.run).begin()->second;
   if (change.empty() || !out.conclusion.passed()) return;
@@ -164,10 +166,10 @@ void try_other_runs(const Registry& registry, const Scenario& given, const Repla
                   out);
   }
   if (is_safe) try_calm_schedules(registry, control, tried, out);
-  const bool lacks_unshrunk = !unshrunk && is_shrunk(given);
-  if (out.conclusion.passed() && !(lacks_unshrunk && of_programs))
-    search_for_failure(registry, given, unshrunk ? *unshrunk : given, how, out);
-  if (lacks_unshrunk) require_fitting_schedule(of_programs, out);
+  if (!out.conclusion.passed()) return;
+  const bool has_search =
+      search_for_failure(registry, given, unshrunk ? *unshrunk : given, how, out);
+  if (!unshrunk && is_shrunk(given)) require_fitting_schedule(has_search, out);
 }
 
 }  // namespace

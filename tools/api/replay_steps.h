@@ -20,8 +20,9 @@ Scenario load_like(const Registry& registry, const Scenario& repro, Value tree);
 // Gives the outcome's last trial the violation of its run: the saved property's, if there is one.
 void note_violation(const RunResult& result, ReplayOutcome& out);
 
-// Repeats the search that led to the repro `given`, whose unshrunk run is `found`.
-void search_for_failure(const Registry& registry, const Scenario& given, const Scenario& found,
+// Repeats the search that led to the repro `given`, whose unshrunk run is `found`. If that is
+// shrunk too, the default swarm stands in for its campaign. Returns false if no search is possible.
+bool search_for_failure(const Registry& registry, const Scenario& given, const Scenario& found,
                         const ReplayOptions& how, ReplayOutcome& out);
 
 // Implements ReplayMode::expect_pass.

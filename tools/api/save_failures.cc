@@ -20,6 +20,7 @@
 #include "sim/platform/supervisor.h"
 #include "sim/scenario/repro_origin.h"
 #include "tools/api/repro_files.h"
+#include "tools/api/with_seed.h"
 #include "tools/files/folder_lock.h"
 #include "tools/files/own_files.h"
 #include "tools/files/path_claims.h"
@@ -216,8 +217,12 @@ class Saver {
   Value found_tree(const CampaignScenario& scenario, const SavedFailure& saved) const {
     Value tree = make_campaign_repro(scenario.scenario, registry_, saved.failure.first,
                                      saved.failure.violation.fingerprint, options_.workers);
-    const uint64_t runs = campaign_ != nullptr ? campaign_->scenarios[saved.scenario].runs
-                                               : saved.failure.first.index() + 1;
+    uint64_t runs = campaign_ != nullptr ? campaign_->scenarios[saved.scenario].runs
+                                         : saved.failure.first.index() + 1;
+    if (const std::string& token = saved.failure.first.token; runs == 1 && is_seed_token(token)) {
+      const uint64_t number = read_seed_token(token).seed;  // of this run in its campaign
+      if (number <= kLongestCampaign) runs = number;
+    }
     const uint64_t failures = std::max<uint64_t>(saved.failure.count, 1);
     record_failure_rate(tree, std::max(runs, failures), failures);
     record_campaign(tree, scenario.scenario, options_.strategy);

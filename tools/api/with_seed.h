@@ -8,6 +8,9 @@
 
 namespace ordain::api {
 
+// A larger number in a seed or token is a first seed that was chosen, as by --seed random.
+inline constexpr uint64_t kLongestCampaign = 100'000;
+
 struct SeededScenario {
   Scenario scenario;
   // Set if the token's run has crashed or hung a worker again. `scenario` is then its repro.
