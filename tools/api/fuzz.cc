@@ -88,6 +88,26 @@ const std::string& campaign_file(const CampaignOptions& options) {
   return options.report.empty() ? options.resume : options.report;
 }
 
+// Returns the scenarios of a command that is refused today, if an earlier engine has begun its
+// campaign. That keeps its runs as a token does, and its rules only if it needs them.
+std::optional<Scenarios> read_as_older(const Registry& registry,
+                                       const std::vector<std::string>& paths,
+                                       ScenarioRequest request,
+                                       const std::vector<std::string>& inputs,
+                                       const CampaignOptions& options) {
+  const SavedCampaign saved = find_saved_campaign(options);
+  if (saved.scenarios.empty() || !saved.rules().are_old()) return std::nullopt;
+  request.is_for_token = true;
+  for (const ScenarioRequest& each : {request, with_rules(request, saved.rules())}) {
+    try {
+      Scenarios out = read_scenarios(registry, paths, each, inputs, Decoding::text);
+      if (saved_scenarios(registry, campaign_file(options), saved, out)) return out;
+    } catch (const InputError&) {  // the caller reports today's error
+    }
+  }
+  return std::nullopt;
+}
+
 // If the file is that of another command, the scenarios stay, and run_campaign() refuses it. An
 // engine up to 0.4 read the raw bytes of its inputs.
 void continue_saved_campaign(const Registry& registry, LoadedCampaign& loaded,
@@ -218,18 +238,23 @@ FuzzOutcome fuzz(const Registry& registry, const std::vector<std::string>& paths
                  const LoadOptions& load, const FuzzOptions& options) {
   const PathClaimScope claims;
   return fuzz_loaded(registry,
-                     load_campaign(registry, paths, {parse_settings(load.settings)}, load.inputs),
+                     load_campaign(registry, paths, {parse_settings(load.settings)}, load.inputs,
+                                   options.campaign),
                      options);
 }
 
 LoadedCampaign load_campaign(const Registry& registry, const std::vector<std::string>& paths,
-                             const ScenarioRequest& request,
-                             const std::vector<std::string>& inputs) {
+                             const ScenarioRequest& request, const std::vector<std::string>& inputs,
+                             const CampaignOptions& options) try {
   LoadedCampaign out{read_scenarios(registry, paths, request, inputs, Decoding::text)};
   out.load_raw = [=, &registry] {
     return read_scenarios(registry, paths, request, inputs, Decoding::none);
   };
   return out;
+} catch (const InputError&) {
+  std::optional<Scenarios> older = read_as_older(registry, paths, request, inputs, options);
+  if (!older) throw;
+  return {std::move(*older)};
 }
 
 FuzzOutcome fuzz_loaded(const Registry& registry, LoadedCampaign loaded, FuzzOptions options) {
@@ -268,7 +293,9 @@ FuzzOutcome merge(const Registry& registry, const std::vector<std::string>& path
   GivenInputs given(registry, options.inputs);
   const auto load_reported = [&](const std::string& text, const std::string& path,
                                  const std::string& report) {
-    return given.load_reported(text, path, report);
+    Scenario out = given.load_reported(text, path, report);
+    prepare_groups(out, registry);
+    return out;
   };
   MergedCampaign merged = merge_shards(find_shard_reports(paths), registry, load_reported);
   given.check_all_used();

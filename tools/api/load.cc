@@ -29,6 +29,11 @@ Scenario load_request(const Registry& registry, const std::string& path,
   return finish_loading(registry, given.load_file(path, request), given);
 }
 
+ScenarioRequest with_rules(ScenarioRequest request, EngineRules rules) {
+  request.add_settings({"/fault_semantics=\"" + std::string(rules.name()) + '"'});
+  return request;
+}
+
 ArgumentList request_arguments(const ScenarioRequest& request,
                                const std::vector<std::string>& inputs) {
   ArgumentList out;

@@ -27,10 +27,14 @@ struct LoadedCampaign {
   std::function<void(const ordain::detail::SingleRun&)> on_unexpected{};
 };
 
-// The result refers to the registry.
+// Returns the request with a setting that selects these rules.
+ScenarioRequest with_rules(ScenarioRequest request, EngineRules rules);
+
+// The result refers to the registry. What today's rules refuse still loads if `options` name an
+// earlier engine's file of this campaign.
 LoadedCampaign load_campaign(const Registry& registry, const std::vector<std::string>& paths,
-                             const ScenarioRequest& request,
-                             const std::vector<std::string>& inputs);
+                             const ScenarioRequest& request, const std::vector<std::string>& inputs,
+                             const CampaignOptions& options);
 FuzzOutcome fuzz_loaded(const Registry& registry, LoadedCampaign loaded, FuzzOptions options);
 
 // Returns the options that repeat the request.

@@ -54,8 +54,11 @@ std::set<std::string> kinds_in_swarm(const Value& swarm) {
 }
 
 // Compares only what the user has chosen, and not what the default swarm has made of it.
-bool is_same_request(Value saved, const Scenario& typed, const std::string& file) {
+bool is_same_request(Value saved, EngineRules rules, const Scenario& typed,
+                     const std::string& file) {
   Value written = typed.unexpanded ? *typed.unexpanded : typed.tree;
+  if (typed.rules() == rules && saved.find("fault_semantics") == nullptr)
+    written.erase("fault_semantics");
   if (typed.unexpanded && saved.find("swarm") != nullptr) {
     const Value &swarm = *saved.find("swarm"), &asked = *written.find("swarm");
     const auto had = kinds_in_swarm(swarm), has = kinds_in_swarm(*typed.tree.find("swarm"));
@@ -87,9 +90,12 @@ CampaignScenario as_saved(CampaignScenario own, const std::string& text, const s
     return own;
   const std::string source = own.scenario.source;
   const Value* inputs = own.scenario.tree.find("inputs");
+  Value tree = read_json(text, file);
+  if (own.scenario.rules().are_old() && tree.find("fault_semantics") == nullptr)
+    tree.set("fault_semantics", Value::string(std::string(own.scenario.rules().name())));
   own.scenario =
       own.role == ScenarioRole::main && inputs != nullptr  // which --input may have moved
-          ? read_scenario(read_json(text, file).with("inputs", *inputs), source, registry)
+          ? read_scenario(std::move(tree).with("inputs", *inputs), source, registry)
           : GivenInputs(registry, {}).load_reported(text, source, file);
   prepare_groups(own.scenario, registry);
   own.is_as_given = false;
@@ -118,7 +124,7 @@ std::optional<std::vector<CampaignScenario>> saved_scenarios(
   for (const std::string& text : saved.scenarios) trees.push_back(read_json(text, file));
   const auto is_at = [&](size_t place, size_t main) {
     return place < trees.size() && main < typed.size() &&
-           is_same_request(trees[place], typed[main].scenario, file);
+           is_same_request(trees[place], saved.rules(), typed[main].scenario, file);
   };
   std::vector<CampaignScenario> out;
   for (const SystemRange& system : system_ranges(typed)) {

@@ -140,6 +140,15 @@ std::optional<Scenario> replaced_scenario_of(const SeedToken& token, const Regis
   return std::nullopt;
 }
 
+// Today's rules may refuse what the token's engine has run, such as a table that is in doubt.
+Scenario load_main_for(const SeedToken& token, const Registry& registry, const std::string& path,
+                       const ScenarioRequest& request, const std::vector<std::string>& inputs) try {
+  return load_request(registry, path, request, inputs);
+} catch (const InputError&) {
+  if (!token.rules.are_old()) throw;
+  return load_request(registry, path, with_rules(request, token.rules), inputs);
+}
+
 }  // namespace
 
 const Protocol* whole_system_called(const Registry& registry, const std::string& word) {
@@ -186,7 +195,7 @@ Scenario load_for_seed(const Registry& registry, const std::string& path, Scenar
   const SeedToken token = read_seed_token(seed);
   if (auto replaced = replaced_scenario_of(token, registry, path, request))
     return std::move(*replaced);
-  Scenario main = load_request(registry, path, request, inputs);
+  Scenario main = load_main_for(token, registry, path, request, inputs);
   if (!inputs.empty() || belongs_to(token, main)) return main;
   for (CampaignScenario& each : further_scenarios(registry, path, request, main)) {
     if (each.detail.has_options == changes_scenario(request) && belongs_to(token, each.scenario))

@@ -257,7 +257,7 @@ FuzzJob::FuzzJob(FuzzCommand& parsed, Printer& to) : JobOf(parsed, to) {
   ready_.emplace();
   catch_interrupts();
   loaded_ = api::load_campaign(registry, command.paths, command.scenario.request,
-                               command.scenario.inputs);
+                               command.scenario.inputs, command.campaign);
   loaded_.has_random_seed = command.has_random_seed;
   sets_own_checkpoint_ = true;  // workers do the search, which may have taken hours
   loaded_.after_search = [this] { checkpoint(); };

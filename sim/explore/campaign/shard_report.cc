@@ -18,6 +18,7 @@
 #include "sim/explore/campaign/tally.h"
 #include "sim/explore/campaign/wire.h"
 #include "sim/run/engine_version.h"
+#include "sim/scenario/json_reader.h"
 #include "sim/scenario/repro.h"
 
 namespace ordain {
@@ -153,13 +154,28 @@ void Shards::missing(const Shard& shard, const std::string& what) const {
                                     ""});
 }
 
+// Today's rules may refuse what the shard's engine has run, such as a table that is in doubt.
+Scenario load_as_run(const ReportedScenarioLoader& load, const std::string& text,
+                     const std::string& path, const std::string& file,
+                     const std::string& engine) try {
+  return load(text, path, file);
+} catch (const InputError&) {
+  const EngineRules rules = EngineRules::of_engine(engine);
+  Value tree = read_json(text, path);
+  if (!rules.are_old() || !tree.is(Value::Kind::object) || tree.find("fault_semantics") != nullptr)
+    throw;
+  tree.set("fault_semantics", Value::string(std::string(rules.name())));
+  return load(write_value(tree), path, file);
+}
+
 // Each shard says where it found the inputs; one that still finds them is enough.
 CampaignScenario Shards::load_scenario_at(size_t index, const ReportedScenarioLoader& load) const {
   std::exception_ptr first_error;
   for (const auto& [file, head] : heads_) {
     const ReportedCampaign campaign(head.campaign);
+    const std::string& path = campaign.paths[index];
     try {
-      return {load(campaign.texts[index], campaign.paths[index], file), campaign.paths[index]};
+      return {load_as_run(load, campaign.texts[index], path, file, head.engine), path};
     } catch (const InputError&) {
       if (!first_error) first_error = std::current_exception();
     }
