@@ -86,7 +86,7 @@ class RecordSearch {
   const Screening& found_;
 };
 
-enum class Severity : uint8_t { none, warning, error };
+enum class Severity : uint8_t { none, warning, omission, error };
 
 Severity severity_of(const Screening& found, bool others_fit, bool is_filter) {
   switch (found.fit) {
@@ -95,12 +95,13 @@ Severity severity_of(const Screening& found, bool others_fit, bool is_filter) {
     case Fit::idle:
       return others_fit ? Severity::none : Severity::warning;
     case Fit::text:
-      return others_fit ? Severity::error : Severity::none;
+      return others_fit ? Severity::omission : Severity::none;
     case Fit::suspect:
       if (others_fit) return Severity::error;
       return found.advice.empty() ? Severity::none : Severity::warning;
     case Fit::skipped:
-      return others_fit && is_filter ? Severity::none : Severity::error;
+      if (!others_fit) return Severity::error;
+      return is_filter ? Severity::none : Severity::omission;
     case Fit::barren:
       return others_fit ? Severity::none : Severity::error;
     case Fit::dropped:
@@ -128,7 +129,8 @@ Problem problem_of(const Program& program, const mapreduce::JobFiles& read, uint
   Problem out{"", call + ": " + found.message, found.advice, ""};
   if (found.fit == Fit::idle || found.fit == Fit::barren) return out;
   const std::optional<InputRecord> record = RecordSearch(program, read, site, found).run();
-  if (found.fit == Fit::text || found.text.empty() || found.text == mapreduce::kEmptyField ||
+  if (found.fit == Fit::text || (found.fit == Fit::skipped && found.advice.empty()) ||
+      found.text.empty() || found.text == mapreduce::kEmptyField ||
       mapreduce::is_placeholder(found.text)) {
     out.suggestion = missing_number_advice(record ? record->text : "", found.text);
   }
@@ -193,7 +195,7 @@ bool has_data_checks(const Program& program) {
 }
 
 std::vector<Problem> report_findings(const Findings& findings, const Program& program,
-                                     const mapreduce::JobFiles& read) {
+                                     const mapreduce::JobFiles& read, std::string& omission) {
   std::vector<Problem> warnings;
   std::set<std::string> reported;  // a loop repeats its calls
   for (const auto& [site, at_site] : findings) {
@@ -203,7 +205,9 @@ std::vector<Problem> report_findings(const Findings& findings, const Program& pr
       const Severity severity = severity_of(found, at_site.first.count(Fit::fits) > 0, is_filter);
       if (severity == Severity::error)
         throw InputError("program", problem_of(program, read, site, at_site.call, found));
-      if (severity == Severity::none || warnings.size() >= kMostDataWarnings) continue;
+      if (severity == Severity::omission && omission.empty())
+        omission = problem_of(program, read, site, at_site.call, found).text();
+      if (severity != Severity::warning || warnings.size() >= kMostDataWarnings) continue;
       if (!reported.insert(at_site.call + found.message).second) continue;
       Problem& warning =
           warnings.emplace_back(problem_of(program, read, site, at_site.call, found));

@@ -49,7 +49,7 @@ Reference evaluate_and_check(const Config& config, ProgramInputs inputs,
   const Program whole = parse_configured(config, inputs, 1);
   Reference out = run_serially(whole);
   if (config.random_program == 0 && !rules.has(quirk::doubtful_inputs_read))
-    config.data_warnings = report_findings(out.findings, whole, read);
+    config.data_warnings = report_findings(out.findings, whole, read, config.omission);
   return out;
 } catch (const TooMuchData& error) {
   throw InputError("program",

@@ -20,6 +20,7 @@ TESTED_FOLDERS = ("groups", "legends", "mapreduce", "multi_paxos", "mutants/*", 
 # These show nothing without a remedy, which their report must name.
 UNDECIDED = {"explore/shard_move": "/expect/blocked=true",
              "paxos/flp_adversary": "/expect/blocked=true",
+             "rdd/odd_records": "filter(has_number",
              "legends/cascading_failure_repaired": "/expect/idle_faults=true"}
 
 

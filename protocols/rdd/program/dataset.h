@@ -29,9 +29,9 @@ using Combine = void (*)(std::string& into, std::string_view value);
 enum class Fit : uint8_t {
   fits,
   idle,     // it is read; a warning if no element fits
-  text,     // it is read; an error if other elements fit
+  text,     // it is read; an omission if other elements fit
   suspect,  // it is read; an error if other elements fit, or else a warning if it has advice
-  skipped,  // it is left out; an error, except in a filter that other elements fit
+  skipped,  // it is left out; an omission except in a filter, and an error if no element fits
   dropped,  // it is read, and a filter drops it, perhaps by mistake; an error
   wrong,    // an error
   barren,   // it is read, and gives nothing; an error if no element fits

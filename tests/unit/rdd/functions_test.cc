@@ -26,6 +26,7 @@ std::string outcome_of(const std::vector<std::string>& program, const std::strin
     if (!element.value.empty()) out.append("=").append(element.value);
   });
   for (const Problem& warning : config.data_warnings) out += "; warning " + warning.message;
+  if (!config.omission.empty()) out += "; omits " + config.omission;
   return out;
 }
 
@@ -94,8 +95,8 @@ TEST(RddFunctions, DropNoFieldThatHasDigits) {
 TEST(RddFields, AreChosenByNumber) {
   EXPECT_EQ(outcome_of({"text().map(pair 2).collect()"}, "a b c\n"), "b=a c");
   EXPECT_EQ(outcome_of({"text().map(pair 3 1).collect()"}, "a b c\n"), "c=a");
-  EXPECT_EQ(outcome_of({"text().map(field 2).collect()"}, "a b\nc\n"),
-            "error in.txt, line 2: field 2: \"c\" has only 1 field");
+  EXPECT_TRUE(outcome_of({"text().map(field 2).collect()"}, "a b\nc\n")
+                  .starts_with("b; omits in.txt, line 2: field 2: \"c\" has only 1 field"));
   EXPECT_EQ(outcome_of({"text().filter(field 2).map(field 2).collect()"}, "a b\nc\n"), "b");
 }
 

@@ -167,11 +167,11 @@ case_older_repro() {
   holds "[each['elements'] for each in r['results']] == [['3'], ['2'], ['2048']]"
 }
 
-# Rows that a function would skip are refused, unless a filter leaves them out.
+# Rows that a function skips make the run undecided, unless a filter leaves them out.
 case_rows_without_a_field() {
   printf 'a 1\nb\n' >t.txt
   program='map(field 2).reduce(sum)'
-  job 2 t.txt; says 't.txt, line 2'; says 'filter(field 2)'
+  job 4 t.txt --format json; grep -q 't.txt, line 2.*filter(field 2)' stdout
   program="filter(field 2).$program"
   job 0 t.txt; gives 1
 }
