@@ -34,7 +34,6 @@ if(NOT DEFINED ORDAIN_PROTOCOLS OR (ORDAIN_WHOLE AND ORDAIN_PROTOCOLS STREQUAL d
   add_dependencies(visits_programs_test visits)
   set(optional_tests visits_programs_test)
 endif()
-# visits_test.cc must not change (tests/compat). Program.APageHoldsARecording replaces one test.
 foreach(tests visits_test visits_in_process_test ${optional_tests})
   gtest_discover_tests(${tests} WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
     TEST_PREFIX consumer. DISCOVERY_MODE PRE_TEST PROPERTIES LABELS consumer)

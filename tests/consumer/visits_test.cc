@@ -22,7 +22,6 @@ TEST(Visits, AFailureTellsItsStoryAndHowToReplayIt) {
   EXPECT_NE(told.find("visits_test replay "), told.npos) << told;
 }
 
-// The explorer's page as a file has the simulator inside, without this protocol.
 int main(int argc, char** argv) {
   return ordain::test_program(argc, argv, visits::register_protocol);
 }
