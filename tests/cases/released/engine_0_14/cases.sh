@@ -115,3 +115,21 @@ case_auto_without_kills() {
     --seed "$token" --no-shrink --format json "${python[@]}" node.py --arg syncs
   holds "r['events'] == $events"
 }
+
+# A token, a resume file and a report open although their command is refused today.
+case_refused_today() {
+  cd refused || exit
+  sales=(rdd/sales --input sales=s.csv)
+  exits 2 "$ORDAIN" fuzz "${sales[@]}" --runs 2 --resume new.resume
+  exits 1 "$ORDAIN" run "${sales[@]}" --mutant rd.append_shuffle --faults auto \
+    --seed 6-hzha60wg7ap --format json
+  holds "r['digest'] == 'b1c65a5eab93a80eb36f10b594db2cb8'"
+  exits 0 "$ORDAIN" merge table.shard
+  exits 0 "$ORDAIN" fuzz "${sales[@]}" --runs 3 --jobs 1 --resume table.resume --format json
+  holds "r['resumed_runs'] == 2 and r['runs'] == 3"
+  exits 2 "$ORDAIN" fuzz "${sales[@]}" --runs 3 --resume loss.resume
+  exits 2 "$ORDAIN" fuzz swarm.json --set /network/loss=0% --runs 2 --resume new.resume
+  exits 0 "$ORDAIN" fuzz swarm.json --set /network/loss=0% --runs 3 --jobs 1 --resume loss.resume \
+    --format json
+  holds "r['resumed_runs'] == 2"
+}

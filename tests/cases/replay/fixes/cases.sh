@@ -95,3 +95,48 @@ case_older_repro_without_a_count() {
   exits 0 "$ORDAIN" replay old.json --expect-pass --format json -- true
   holds 'r["searched_runs"] == 10 * (2 + 10)'
 }
+
+# A run that is saved from its token or seed counts with its number.
+case_token_has_the_count() {
+  echo '{"name": "s", "protocol": "raft", "nodes": 3, "mutants": ["rf.revote"], "duration": "400ms",
+    "config": {"election_timeout": ["150ms", "155ms"]}, "swarm": {"config": {"/nodes": [3, 5]}}}' >s.json
+  exits 1 "$ORDAIN" fuzz s.json --seed 30 --runs 20 --jobs 1 --no-shrink
+  token=$(awk '$1 == "seed" { print $2; exit }' stdout)
+  exits 1 "$ORDAIN" run s.json --seed "$token" --save-repro bug.json
+  exits 0 "$ORDAIN" replay bug.json --expect-pass --set '/mutants=[]' --format json
+  holds "r['searched_runs'] == 10 * (${token%-*} + 10)"
+  exits 1 "$ORDAIN" test --seed 30 --runs 2 --jobs 1 --no-shrink -- false
+  token=$(awk '$1 == "seed" { print $2; exit }' stdout)
+  exits 1 "$ORDAIN" test --seed "$token" --no-shrink --save-repro stdout.json -- false
+  cp stdout.json stdout
+  holds 'r["repro"]["search"]["runs"] == 30'
+}
+
+# Without its unshrunk run, a repro whose schedule still fits is checked under the default swarm.
+case_older_shrunk_repro() {
+  cp "$SCENARIOS/regressions/paxos_promise_volatile.json" old.json
+  edit old.json 'r["duration"] = "10ms"'
+  exits 1 "$ORDAIN" replay old.json --expect-pass; says 'still violated in a new search'
+  exits 0 "$ORDAIN" replay old.json --expect-pass --set '/mutants=[]'
+}
+
+# A change that only keeps a fact from its invariant is no fix.
+case_disabled_check() {
+  echo 'echo "leads term 1"; read -r' >server.sh
+  cat >client.sh <<'END'
+while echo '{"type": "invoke", "f": "write", "value": 1}'; ! read -rt 0.2; do
+  echo '{"type": "ok"}'
+  echo '{"type": "invoke", "f": "read"}'; echo '{"type": "ok", "value": 1}'
+done
+END
+  cat >cluster.json <<'END'
+{"servers": {"db": {"count": 2, "command": ["bash", "{{dir}}/server.sh"]}},
+ "clients": {"command": ["bash", "{{dir}}/client.sh"]},
+ "facts": {"elected": "leads term (?<term>\\d+)"},
+ "invariants": {"one_leader": {"fact": "elected", "one": "node", "per": "term"}},
+ "check": {"model": "cas-register"}, "time_limit": "2s"}
+END
+  exits 1 "$ORDAIN" test --cluster . --jobs 1 --no-shrink --save-repro bug.json
+  sed -i s/leads/rules/ server.sh
+  exits 4 "$ORDAIN" replay bug.json --cluster . --expect-pass; says elected
+}

@@ -150,7 +150,7 @@ case_first_row() {
   done
 }
 
-# A last row that may be a total is refused until `total` says what it is.
+# A row that may be a total is refused until `total` says what it is.
 case_row_of_totals() {
   table 2 'name,amount\na,1\nb,2\n,3\n'; says '/total.*line 4'
   table 2 'name;amount\na;1,5\nb;2\nSumme;3,5\n'; says '/total.*line 4'
@@ -158,6 +158,10 @@ case_row_of_totals() {
   job 0 t.csv --set /config/total=true; gives 'a 4/b 2/c 3'
   job 0 t.csv --set /config/total=false; gives 'Yhteensä 9/a 4/b 2/c 3'
   table 0 'name,amount\na,1\nb,2\nc,3\n'; gives 'a 1/b 2/c 3'
+  for rows in 'Total,9\na,4\nb,5:2' 'Summe,9\na,4\nb,5:2' 'a,4\nTotal,9\nb,5:3'; do
+    table 2 "name,amount\n${rows%:*}\n"; says "/total.*line ${rows#*:}"
+    job 0 t.csv --set /config/total=true; gives 'a 4/b 5'
+  done
 }
 
 # A repro of 0.14 keeps its reading of each table, which that release guessed from the words.
