@@ -61,7 +61,7 @@ std::vector<std::string> header_names(const Row& row) {
 bool is_column_name(const std::string& column) { return !parse_u64(column); }
 
 bool is_called_total(const std::string& label) {
-  return label == "total" || label == "totals" || label == "grand total";
+  return label == "total" || label == "totals" || label == "grand total" || label == "subtotal";
 }
 
 // Three small numbers such as 1, 2 and 3 are no evidence of a total, unless its label is.

@@ -216,6 +216,7 @@ case_labs_of_0_8_0() { # slow
   exits 0 "$ORDAIN" validate raft at-most-once write-tests
   exits 0 "$ORDAIN" grade raft --test 1 --submission "$solutions/raft/python/raft.py"
   exits 0 "$ORDAIN" grade write-tests --test 1 --submission "$solutions/write-tests/answers"
+  exits 2 "$ORDAIN" grade write-tests --test 1 --bin /bin/true; grep -q 'runs no program' stderr
   cp "$solutions/at-most-once/python/node.py" at-most-once
   exits 0 "$ORDAIN" grade at-most-once --test 1 --bin python3 at-most-once/node.py
 }

@@ -158,7 +158,8 @@ case_row_of_totals() {
   job 0 t.csv --set /config/total=true; gives 'a 4/b 2/c 3'
   job 0 t.csv --set /config/total=false; gives 'Yhteensä 9/a 4/b 2/c 3'
   table 0 'name,amount\na,1\nb,2\nc,3\n'; gives 'a 1/b 2/c 3'
-  for rows in 'Total,9\na,4\nb,5:2' 'Summe,9\na,4\nb,5:2' 'a,4\nTotal,9\nb,5:3'; do
+  for rows in 'Total,9\na,4\nb,5:2' 'Summe,9\na,4\nb,5:2' 'a,4\nTotal,9\nb,5:3' \
+    'a,4\nSubtotal,4\nb,5\nTotal,5:3'; do
     table 2 "name,amount\n${rows%:*}\n"; says "/total.*line ${rows#*:}"
     job 0 t.csv --set /config/total=true; gives 'a 4/b 5'
   done
