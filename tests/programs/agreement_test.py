@@ -87,10 +87,10 @@ BEHAVIOURS = {
     "paused": Behaviour(4, {"bin": "progress", "cluster": "before_healing"},
                         settings=['/faults=[{"at": "40ms", "pause": "all"}]'],
                         differs={**BEYOND_HISTORY, "grade": 0 if SUBJECT == "bin" else 1}),
-    # A lesson may show a blocked protocol in a single run.
+    # Only a repro may show a blocked protocol without saying so.
     "blocked": Behaviour(4, {"protocol": "progress"},
                          settings=['/faults=[{"at": "0s", "crash": "all"}]'],
-                         differs=ONLY_CAMPAIGNS),
+                         differs={**TIMED, "replay": 0}),
     # Only ten runs or more show that a kind of operation never succeeds.
     "no put": Behaviour(4, {"protocol": "every_kind"}, runs=10, differs=ONLY_CAMPAIGNS, settings=[
         "/protocol=ring_store", '/config={"n": 3, "r": 1, "w": 3}', "/liveness=false",
@@ -148,8 +148,8 @@ class Trial:
         self.expect(f"the JSON of {path}", report["status"], self.status(path))
         if path not in self.behaviour.differs:
             rules = [each["rule"] for each in report["reasons"]]
-            rule = next((each for each in rules if each != "faults"), "")  # only searches have it
-            self.expect(f"the reason of {path}", rule, self.behaviour.rules[SUBJECT])
+            self.expect(f"the reason of {path}", next(iter(rules), ""),
+                        self.behaviour.rules[SUBJECT])
 
     def ordain(self, path: str, command: str, *more: str) -> None:
         """Compares the exit status, the report, and each file that the command has written."""
@@ -190,7 +190,8 @@ class Trial:
     def save_scenario(self) -> None:
         settings = [word for each in self.behaviour.settings for word in ("--set", each)]
         if SUBJECT == "protocol":
-            (self.folder / "raft.json").write_text(json.dumps(RAFT))
+            longer = {"duration": "3s"} if KILL in self.behaviour.settings else {}
+            (self.folder / "raft.json").write_text(json.dumps({**RAFT, **longer}))
             printed = self.start(ORDAIN, "validate", "raft.json", "--print", *settings)
             assert printed.returncode == 0, printed.stderr
             (self.folder / "s.json").write_text(printed.stdout)

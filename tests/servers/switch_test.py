@@ -113,10 +113,10 @@ class Switches(Project):
         self.assertNotIn("no effect", self.errors)
         self.ordain(line.format("stall"), 1)
 
-    def test_a_single_thread_gets_a_warning(self):
+    def test_a_single_thread_is_undecided(self):
         for runs in "", "--runs 3":
-            self.ordain(f"test {runs} --faults switch -- true")
-            self.assertIn("no second thread", flat(self.errors))
+            report = self.ordain(f"test {runs} --faults switch -- true", 4)
+            self.assertIn("no second thread", flat(report))
 
     def test_a_pass_suggests_switches_and_then_stalls(self):
         report = self.ordain(f"test --runs 2 -- {self.command('shutdown.c')} fixed")
@@ -127,8 +127,10 @@ class Switches(Project):
         self.assertNotIn("not tried", report)
 
     def test_they_combine_with_stalls_and_are_no_part_of_auto(self):
-        for words, kinds in ("switch,stall", ["stall", "switch"]), ("auto", ["stall"]):
-            self.ordain(f"test --faults {words} -- true")
+        # `true` ends before a fault can act, which only `auto` permits.
+        for words, status, kinds in [("switch,stall", 4, ["stall", "switch"]),
+                                     ("auto", 0, ["stall"])]:
+            self.ordain(f"test --faults {words} -- true", status)
             rules = json.loads((self.folder / "store/latest/scenario.json").read_text())["faults"]
             self.assertEqual([key for rule in rules for key in rule if key in ("stall", "switch")],
                              kinds)

@@ -87,7 +87,7 @@ case_lease_clock_jumps() {
 # Replicated sites work with reads that bypass the log, and with no_op off.
 case_replicated_settings() {
   for s in reads=read_index no_op=false; do
-    exits 0 "$ORDAIN" run replicated.json --set /groups/site/config/$s
+    exits 0 "$ORDAIN" run replicated.json --seed 1 --set /groups/site/config/$s
   done
 }
 

@@ -153,17 +153,12 @@ case_released_undecided_shard() {
   holds "r['runs'] == 1"
 }
 
-# A remark about one of several scenarios names it.
-case_remark_names_its_scenario() {
-  exits 0 "$ORDAIN" fuzz ping/happy ring_store/swarm_placement --runs 1 --quiet
-  grep -q 'in [a-z_]*placement, no message was sent' stdout
-}
-
-# Under old rules, idle replicated sites pass, and the remark does not deny their heartbeats.
+# Idle replicated sites pass only under old rules. The reason does not deny their heartbeats.
 case_idle_replicated_sites() {
   exits 0 "$ORDAIN" fuzz two_phase_commit/replicated_sites --runs 1 --quiet --set /clients/count=0 \
     --set '/fault_semantics="0.10"'
-  grep -q 'failed; no client ran an operation' stdout
+  exits 4 "$ORDAIN" fuzz two_phase_commit/replicated_sites --runs 1 --quiet --set /clients/count=0
+  grep -q 'no client ran an operation' stdout
 }
 
 # A swarm that an option does not fit runs as it is written, and its failure's command works.

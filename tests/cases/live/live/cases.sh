@@ -123,7 +123,7 @@ case_early_lines_are_queued() {
 case_line_after_healing() {
   : >feed
   COLUMNS='' exits 4 "$ORDAIN" live raft --by-hand --format json --feed feed --duration 1ms \
-    --set /liveness/bound=600s --set '/config/election_timeout=["300s","400s"]' \
+    --set /liveness/bound=600s --set 'election_timeout=["300s","400s"]' \
     < <(await '"kind":"phase"' && echo 'crash n1')
   answers 'crash n1.: this changed nothing: .*duration is over'
   holds "'by_hand' not in r"
@@ -137,7 +137,8 @@ case_typed_crashes_are_reproduced() {
   exits 4 "$ORDAIN" live raft.json --by-hand --set /max_down=1 <lines
   test "$(grep -c 'exceeds "max_down"' stderr)" = 1
   sed -n 's/^reproduce .* live //p' stdout >arguments
-  exits 0 xargs -a arguments "$ORDAIN" run --set /liveness=false --format json
+  exits 0 xargs -a arguments "$ORDAIN" run --set /liveness=false --set /expect/blocked=true \
+    --format json
   holds "r['faults']['crash'] == 3"
 }
 

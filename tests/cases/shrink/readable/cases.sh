@@ -83,6 +83,7 @@ case_operations_and_decisions() {
 
 # Only the cut to the leader meets a message.
 case_idle_cuts() {
-  exits 0 "$ORDAIN" run idle_cuts.json --format json
+  exits 4 "$ORDAIN" run idle_cuts.json --format json
   holds "(r['faults']['partition'], r['faults']['hold']) == (1, 0)"
+  holds "[each['rule'] for each in r['reasons']] == ['story']"
 }

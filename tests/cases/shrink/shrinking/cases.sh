@@ -61,16 +61,13 @@ case_shrink_keeps_the_cause() {
   holds "r['verdict'] == 'pass'"
 }
 
-# fuzz keeps the failing run as it was found, beside the shrunk one.
+# fuzz keeps the failing run as it was found, inside the shrunk one's file.
 case_fuzz_keeps_the_found_run() {
   exits 1 "$ORDAIN" fuzz fails.json --runs 3 --shrink-replays 60 --jobs 1 --out found --format json
   events=$(value "r['failures'][0]['original']['events']")
-  shopt -s globstar
-  for file in found/**/*.json; do
-    exits 0,1,2 "$ORDAIN" replay "$file" --format json
-    if ((status == 0)) && [[ $(value "r['events']") == "$events" ]]; then exit 0; fi
-  done
-  fail "no saved file replays the run of $events events"
+  file=$(value "r['failures'][0]['repro']")
+  exits 0 "$ORDAIN" replay "$file" --unshrunk --format json
+  holds "r['recurs'] and r['events'] == $events"
 }
 
 # A failure that needs several groups shrinks to a file that replays.

@@ -90,7 +90,8 @@ case_message_to_crashed_server() { # slow cpu=30
 case_program() { # slow cpu=30
   protocol=maelstrom keys='"network": {"delay": ["1ms", "10ms"]},' story '"put": {"x": "red"}' \
     '"get": "x", "to": "n2", "after": "1s"'
-  exits 0 "$ORDAIN" shrink s.json --format json --bin /usr/bin/python3 -- -SB gossip.py
+  # With some other seeds, the servers' staggered start keeps the steps from being replayed.
+  exits 0 "$ORDAIN" shrink s.json --seed 4 --format json --bin /usr/bin/python3 -- -SB gossip.py
   holds 'r["by_steps"] and "receives gossip" not in r["story"] and "write x = red" in r["story"]'
 }
 

@@ -29,9 +29,9 @@ case_libraft_regression() {
   exits 0 "$ORDAIN" run "$E/unchecked_ack.json" --verify
   exits 0 "$ORDAIN" replay "$E/unchecked_ack.json" --why
   grep -q "applied different entries at index 2" stdout
-  exits 1 "$ORDAIN" run "$E/unchecked_ack.json" \
+  exits 0 "$ORDAIN" run "$E/unchecked_ack.json" \
     --set '/properties=["state_machine_safety","match_truth"]'
-  grep -q "violated   match_truth" stdout
+  grep -q "^also  *match_truth: n2" stdout
 }
 
 # libraft passes with slow disks and a follower that restarts behind the leader's snapshot.

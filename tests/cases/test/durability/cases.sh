@@ -142,12 +142,12 @@ case_bad_crash_points() {
   grep -q "plain path" stderr
 }
 
-# A run warns if no call matches a crash point.
+# A run is undecided if no call matches a crash point.
 case_missed_crash_point() {
-  set_node 0 atomic \
+  set_node 4 atomic \
     --set '/faults=[{"at": "1s", "kill": "n0", "for": "1s", "crash_point": {"file": "drafts", "within": "1s"}}]'
-  exits 0 "$ORDAIN" run store/latest/scenario.json --bin set_node atomic
-  grep -q "no target made the call" stderr
+  exits 4 "$ORDAIN" run store/latest/scenario.json --bin set_node atomic
+  tr -s ' \n' ' ' <stdout | grep "no target made the call"
 }
 
 # The nemesis waits for a rare truncation.

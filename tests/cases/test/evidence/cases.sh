@@ -66,7 +66,7 @@ case_series_of_one_run() {
   exits 4 "$ORDAIN" run s.json --runs 1 --compare raft
   exits 4 "$ORDAIN" run s.json --runs 1 --sweep /network/loss=0%,100% -q
   says 'with /network/loss=100%, no operation'
-  exits 0 "$ORDAIN" run s.json; says 'no operation succeeded'
+  exits 4 "$ORDAIN" run s.json; says 'no operation succeeded'
 }
 
 # A working group does not hide one in which no operation succeeds.
@@ -75,7 +75,7 @@ case_blocked_group() {
   raft_scenario \
     '"groups": {"a": '"$group"', "b": '"$group"'}, "faults": [{"at": "0s", "crash": "all of b"}]'
   exits 4 "$ORDAIN" fuzz s.json --runs 2 --seed 1; says 'no operation in group b succeeded'
-  exits 0 "$ORDAIN" run s.json; says 'no operation in group b succeeded'
+  exits 4 "$ORDAIN" run s.json; says 'no operation in group b succeeded'
   for setting in '/faults=[]' /expect/blocked=true '/fault_semantics="0.10"'; do
     exits 0 "$ORDAIN" fuzz s.json --runs 2 --seed 1 --set "$setting"
   done

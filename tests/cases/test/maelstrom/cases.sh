@@ -153,12 +153,12 @@ case_flags_without_effect() {
   says 'half of the time limit'
 }
 
-# Faults select a node's messages by the type and fields of their bodies.
+# Faults select a node's messages by the type and fields of their bodies. Each must select one.
 case_selected_messages() {
-  exits 0 "$ORDAIN" run selected.json --bin "$python" -- -SB register.py control
+  exits 4 "$ORDAIN" run selected.json --bin "$python" -- -SB register.py control
   grep -q ' 2 dropped' stdout
   grep -q 'n0 pauses' stdout
-  grep -q 'faults/1: .*selected no message' stderr
+  tr -s ' \n' ' ' <stdout | grep 'faults/1 (drop) .*selected no message'
 }
 
 # The verdicts of generated stories agree with a model, for each workload.

@@ -51,7 +51,7 @@ case_jobs() { # slow
 
 # The folder of init is durable, returns after a wipe, and has its own random bytes on each node.
 case_init() {
-  exits 0 "${cluster[@]}" \
+  exits 0 "${cluster[@]}" --set /disk/budget=1 \
     --set '/faults=[{"at":"0s","crash":"db1","for":"1s"},{"at":"2s","crash":"db2","for":"1s"},{"at":"2500ms","wipe":"db2"}]'
   [ "$(grep -hoE 'id [0-9]+' store/latest/node-logs/db*.log | sort | uniq -c | grep -c ' 2 id')" = \
     2 ]
