@@ -84,7 +84,7 @@ BEHAVIOURS = {
     "hang": Behaviour(4, {"bin": "servers_answer", "cluster": "final_reads"}, "hangs",
                       [KILL, *UNJUDGED], 3, {"grade": 1}),
     # A lab of workloads only adds a note, and only if the test has no minimums.
-    "paused": Behaviour(4, {"bin": "progress", "cluster": "before_healing"},
+    "paused": Behaviour(4, programs("progress"),
                         settings=['/faults=[{"at": "40ms", "pause": "all"}]'],
                         differs={**BEYOND_HISTORY, "grade": 0 if SUBJECT == "bin" else 1}),
     # Only a repro may show a blocked protocol without saying so.

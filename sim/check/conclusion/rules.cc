@@ -27,17 +27,15 @@ std::string after_healing(const RuleInput& in) {
          "must go on until they read \"final\", or make a final read";
 }
 
+constexpr const char* kSlowStart =
+    R"(; raise --time-limit, or give a server that starts slowly "ports" or "ready" in a )"
+    R"(cluster file, or raise that file's "startup")";
+
+// Faults may block a correct cluster for a whole run, so `progress` judges such runs together.
 std::string before_healing(const RuleInput& in) {
-  if (in.ok_before_healing > 0) return "";
-  const std::string advice =
-      R"(; raise --time-limit, or give a server that starts slowly "ports" or "ready" in a )"
-      R"(cluster file, or raise that file's "startup")";
-  if (in.has_faults) {
-    return "no operation succeeded before the faults ended, so they tested nothing" + advice +
-           "; if the faults are too frequent, raise --nemesis-interval too";
-  }
+  if (in.ok_before_healing > 0 || in.has_faults) return "";
   if (in.ok_after_healing == 0 || in.engine.has(quirk::late_clusters_pass)) return "";
-  return "the first operation succeeded only after the time limit" + advice;
+  return std::string("the first operation succeeded only after the time limit") + kSlowStart;
 }
 
 std::string damage(const RuleInput& in) {
@@ -60,6 +58,10 @@ std::string progress(const RuleInput& in) {
   if (in.may_be_blocked || may_show_blocking(in) || (sum.ok > 0 && !needs_healing)) return "";
   const uint64_t blocked = sum.runs_without_ok + sum.runs_ok_only_after_healing;
   if (sum.invoked == 0 || blocked < sum.runs) return "";
+  if (in.subject == TestSubject::cluster && needs_healing) {
+    return std::string("no operation succeeded before the faults ended, so they tested nothing") +
+           kSlowStart;
+  }
   return "no operation succeeded before healing; run longer, with more operations or fewer faults, "
          "or set /expect/blocked=true";
 }

@@ -63,10 +63,9 @@ case_worker_never_reconnects() { # slow cpu=60
 # The default faults find a job that is lost with its worker. With a lease, the same runs pass.
 case_lost_job() { # slow cpu=60
   . ./setup.sh
-  # The broker stores its jobs, so it is also killed, and needs more time between the faults.
-  auto=(--nemesis auto --runs 10 --time-limit 4 --nemesis-interval 2)
-  tested 0 correct "${auto[@]}"; says 'of them late'
-  tested 1 no_lease "${auto[@]}" --until-failure --out found; says 'unfinished jobs: 1'
+  tested 0 correct --nemesis auto --runs 10; says 'of them late'
+  says '[1-9] had none before healing' # the other runs make up for them
+  tested 1 no_lease --nemesis auto --runs 10 --until-failure --out found; says 'unfinished jobs: 1'
   is_explained found 'unfinished jobs'
 }
 
