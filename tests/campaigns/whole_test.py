@@ -129,7 +129,7 @@ class Coverage(Project):
             self.assertEqual([each["rule"] for each in report["reasons"]], ["property_input"])
         self.lamp(0, f"{command} scenarios/swarm_hot.json", "listens")
 
-    def test_any_other_campaign_only_remarks(self) -> None:
+    def test_any_other_campaign_only_lists_what_it_missed(self) -> None:
         for command, words in [("lamp", "lenient"), ("lamp --seed random --runs 999", ""),
                                ("lamp --nodes 3", ""),
                                ("lamp --strategy random", ""), ("scenarios/swarm.json", "")]:
