@@ -228,7 +228,7 @@ void FuzzJob::load_shard() {
   }
   if (names_html_file(command.campaign.report)) {
     throw InputError("--report", Problem{"", "a shard's report is not HTML", "",
-                                         "name a folder here, and the page in `merge --report`"});
+                                         "name a folder; `merge --report` writes HTML"});
   }
   const JobShard job = shard_of_job(command.shard, command.campaign.report);
   if (command.has_random_seed && job.shard.of > 1) {
