@@ -43,8 +43,8 @@ case_validate_evaluates_nothing() { # slow
     exits 2 "$ORDAIN" $command rdd_joins.json
     grep -q '/config/program.*too much data' stderr
   done
-  exits 4 "$ORDAIN" run rdd_joins.json --set /config/compare=false \
-    --set /config/speed=1000000000000 --set /network/delay=1us
+  exits 2 "$ORDAIN" run rdd_joins.json --set /config/compare=false
+  grep -q '/config/program.*too much data' stderr
 }
 
 # A join that writes the square of its input is refused.

@@ -68,7 +68,7 @@ case_needs_bin() {
   for command in 'run saved.json' 'fuzz saved.json' 'replay repro.json' 'shrink repro.json'; do
     read -ra argv <<<"$command"
     exits 2 "$ORDAIN" "${argv[@]}"
-    says 'add --bin'
+    says 'name it with --bin'
   done
   exits 0 "$ORDAIN" validate saved.json
   exits 2 "$ORDAIN" run "$SCENARIOS/raft/leader_crash.json" --bin node.py
@@ -178,7 +178,7 @@ case_campaign() { # slow
       --bin node.py --strategy random --runs 3 --shard $shard/2 --report shards/
   done
   exits 2 "$ORDAIN" merge shards
-  says 'add --bin'
+  says 'name it with --bin'
   exits 1 "$ORDAIN" merge shards --bin node.py --no-shrink --format json
   holds "[(f['fingerprint'], f['seed'], f['count']) for f in r['failures']] == $found"
   nothing_is_left
