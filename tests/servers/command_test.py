@@ -240,7 +240,8 @@ class Verdicts(Project):
         report = self.ordain(f"test --cluster . --no-shrink --set {pause}", 1)
         repro = row(report, "reproduce").split()[-1]
         self.write("Procfile", "job: sleep 12; cat out\nw: ./worker\n")
-        self.assertIn("a new search", flat(self.ordain(f"replay --cluster . {repro} --expect-pass")))
+        self.assertIn("a new search",
+                      flat(self.ordain(f"replay --cluster . {repro} --expect-pass")))
 
 
 class Output(Project):
