@@ -68,7 +68,7 @@ case_needs_bin() {
   for command in 'run saved.json' 'fuzz saved.json' 'replay repro.json' 'shrink repro.json'; do
     read -ra argv <<<"$command"
     exits 2 "$ORDAIN" "${argv[@]}"
-    says 'name it with --bin'
+    says 'add --bin'
   done
   exits 0 "$ORDAIN" validate saved.json
   exits 2 "$ORDAIN" run "$SCENARIOS/raft/leader_crash.json" --bin node.py
