@@ -57,7 +57,10 @@ case_binary_hides_no_error() { # slow cpu=30
     grep -q wrong stderr
   done
   CFLAGS=--wrong test_project 2
-  for compiler in no-compiler 'true && no-compiler'; do CC=$compiler test_project 0; done
+  for compiler in no-compiler 'true && no-compiler'; do
+    CC=$compiler test_project 2
+    grep -q 'remove the line .build:' stderr
+  done
 }
 
 # A campaign does not continue on an earlier build if a variable that the build names has changed.
@@ -71,7 +74,7 @@ case_campaign_with_changed_variable() { # slow cpu=30
   with_project 0 fuzz s.json --runs 2 --shard 0/2 --report shards/
   SIZE=2
   with_project 2 fuzz s.json --runs 2 --shard 0/2 --report shards/
-  with_project 0 fuzz s.json --runs 2 --shard 1/2 --report shards/
+  with_project 1 fuzz s.json --runs 2 --shard 1/2 --report shards/
   with_project 2 merge shards
 }
 
