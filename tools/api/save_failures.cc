@@ -31,6 +31,13 @@
 namespace ordain::api {
 namespace {
 
+// Returns the number that a single run had in the campaign that printed this value of --seed.
+uint64_t runs_up_to(const std::string& seed) {
+  const bool is_token = is_seed_token(seed);
+  const uint64_t number = is_token ? read_seed_token(seed).seed : parse_u64(seed).value_or(1);
+  return number <= (is_token ? kLongestCampaign : CampaignOptions{}.runs) ? number : 1;
+}
+
 namespace fs = std::filesystem;
 
 // Returns false only if another holder prevents it. Some file systems have no locks.
@@ -219,10 +226,7 @@ class Saver {
                                      saved.failure.violation.fingerprint, options_.workers);
     uint64_t runs = campaign_ != nullptr ? campaign_->scenarios[saved.scenario].runs
                                          : saved.failure.first.index() + 1;
-    if (const std::string& token = saved.failure.first.token; runs == 1 && is_seed_token(token)) {
-      const uint64_t number = read_seed_token(token).seed;  // of this run in its campaign
-      if (number <= kLongestCampaign) runs = number;
-    }
+    if (runs == 1) runs = runs_up_to(saved.failure.first.token);
     const uint64_t failures = std::max<uint64_t>(saved.failure.count, 1);
     record_failure_rate(tree, std::max(runs, failures), failures);
     record_campaign(tree, scenario.scenario, options_.strategy);

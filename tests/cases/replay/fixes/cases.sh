@@ -34,13 +34,14 @@ case_repro_holds_its_unshrunk_run() {
   exits 2 "$ORDAIN" replay small.json --unshrunk; says 'does not hold its unshrunk run'
 }
 
-# A change that only shifts the shrunk schedule is no fix. Without the unshrunk run, it is undecided.
+# A change that only shifts the shrunk schedule is no fix. Without the unshrunk run, it cannot pass.
 case_shifted_schedule() {
   shrink_raft
   shifted=("$ORDAIN" replay small.json --expect-pass --set heartbeat=20ms)
   exits 1 "${shifted[@]}"; says 'although the saved schedule passes'
   drop_unshrunk
-  exits 4 "${shifted[@]}"; says 'no longer fits.*small.original.json'
+  exits 1 "${shifted[@]}"; says 'in a new search'
+  exits 4 "${shifted[@]}" --set '/mutants=[]'; says 'no longer fits.*small.original.json'
   exits 0 "$ORDAIN" replay small.json --expect-pass --set '/mutants=[]'
   mv bug.json small.original.json
   exits 1 "${shifted[@]}"
@@ -105,10 +106,8 @@ case_token_has_the_count() {
   exits 1 "$ORDAIN" run s.json --seed "$token" --save-repro bug.json
   exits 0 "$ORDAIN" replay bug.json --expect-pass --set '/mutants=[]' --format json
   holds "r['searched_runs'] == 10 * (${token%-*} + 10)"
-  exits 1 "$ORDAIN" test --seed 30 --runs 2 --jobs 1 --no-shrink -- false
-  token=$(awk '$1 == "seed" { print $2; exit }' stdout)
-  exits 1 "$ORDAIN" test --seed "$token" --no-shrink --save-repro stdout.json -- false
-  cp stdout.json stdout
+  exits 1 "$ORDAIN" test --seed 30 --no-shrink --save-repro command.json -- false
+  cp command.json stdout
   holds 'r["repro"]["search"]["runs"] == 30'
 }
 
