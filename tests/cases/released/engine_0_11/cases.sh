@@ -28,13 +28,15 @@ case_procfile() { # slow
   if ! diff -rq procfile "$released/procfile"; then passes; fi
 }
 
-# The repros of power losses on ext4 and XFS replay, and the corrected server passes.
+# The repros of power losses on ext4 and XFS replay. The corrected server is undecided, because it
+# has other events and the release kept no unshrunk run.
 case_power_losses() { # slow
   for f in power_losses/*.json; do
     replays "$f" --cluster procfile --var "mode=$(mode_of "$f")"
   done
-  exits 0 "$ORDAIN" replay power_losses/repro.rename.xfs.json --quiet --expect-pass \
+  exits 4 "$ORDAIN" replay power_losses/repro.rename.xfs.json --expect-pass \
     --cluster procfile --var mode=correct
+  grep -q 'saved schedule passes' stdout
 }
 
 # A lab accepts its folder of grades, and the saved feedback replays. Grading afresh gives the same

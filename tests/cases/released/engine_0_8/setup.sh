@@ -21,11 +21,12 @@ replays() {
 mode_of() { cut -d . -f 2 <<<"$1"; }
 
 # replays_server KIND: the server's repros fail in their modes, and pass in the correct one. That
-# makes fewer syncs than the crash point of sync_timeout needs, and the release kept no unshrunk run.
+# makes fewer syncs than the crash point of sync_timeout needs, or in Go has other events, and the
+# release kept no unshrunk run.
 replays_server() {
   for file in servers/"$1".*.json; do
     replays "$file" --cluster servers --var "mode=$(mode_of "$file")"
-    [[ $file == *sync_timeout* ]] && expected=4 || expected=0
+    [[ $file == *sync_timeout* || $1 == go ]] && expected=4 || expected=0
     exits "$expected" "$ORDAIN" replay "$file" --quiet --expect-pass --cluster servers
   done
 }
