@@ -35,6 +35,12 @@ Violation of_whole_run(std::string_view property, std::string reason, const RunR
           kNoNode};
 }
 
+// A campaign tolerates such a run, but a lab's test demands progress of each.
+bool is_blocked_by_faults(const RunResult& result) {
+  return result.violations.empty() && result.undecided.empty() && !result.core.empty() &&
+         !result.faults.empty() && result.operations.ok == result.liveness.ok_operations;
+}
+
 class MakesProgress final : public PropertyOf<MakesProgress, RunBound> {
  public:
   MakesProgress(Minimums least, bool in_search, IsReported is_reported)
@@ -68,6 +74,8 @@ class MakesProgress final : public PropertyOf<MakesProgress, RunBound> {
     if (is_cluster && is_listed(cause.property, {"becomes_ready", "clients_finish",
                                                  "maintenance_finishes", "recovers"}))
       return cause.reason;
+    if (is_cluster && !in_search_ && is_blocked_by_faults(run.result))
+      return "no operation succeeded before the faults ended";
     const bool is_of_clients = cause.property == "operations_succeed";
     if (is_of_clients && run.groups[0].clients == 0) return "";
     if (cause.kind == UndecidedKind::too_few_results) return in_search_ ? "" : cause.reason;

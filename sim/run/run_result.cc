@@ -109,12 +109,12 @@ RunResult Run::finish() {
     fail_at_end(std::move(*other), world_, out);
   out.virtual_time = world_.now();
   out.events = world_.trace().count();
+  out.damage = world_.damage_counts();
+  out.faults = listed_faults(world_.fault_counts(), out.damage);
   check_bounds(monitor_, world_, limits_, out);
   out.messages = world_.messages();
   out.unhandled = world_.unhandled();
   out.detail.inputs = report().inputs();
-  out.damage = world_.damage_counts();
-  out.faults = listed_faults(world_.fault_counts(), out.damage);
   out.power_losses = world_.power_losses();
   out.last_data_loss = world_.last_data_loss();
   out.swarm = swarm_;
