@@ -22,7 +22,7 @@ SHARED_WORDS = ['partition', 'pause', 'clock', 'loss', 'duplicate', 'slow', 'cor
                 'process-kill']
 WORDS = SHARED_WORDS + ['crash', 'kill', 'drop', 'delay', 'hold', 'wipe', 'link', 'disk', 'bitflip']
 COMPARED = [('raft/leader_crash', 'raft'), ('raft/leader_crash', 'multi_paxos'),
-            ('2pc/coordinator_crash', '2pc'), ('3pc/coordinator_crash', '3pc'),
+            ('2pc/coordinator_crash', '2pc'), ('3pc/happy_path', '3pc'),
             ('2pc', '2pc'), ('2pc', '3pc'), ('raft', 'raft'), ('hashing', 'hashing')]
 MS = 1_000_000
 
