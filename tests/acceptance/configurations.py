@@ -46,6 +46,7 @@ LEFT_OUT = {
     "max_outage": "it is a demand on timing",
     "max_leaders": "it is a demand on timing",
     "header": "it describes an input file",
+    "total": "it describes an input file",
     "decimal": "it describes an input file",
 }
 # The other settings that a value needs, to be valid or to have an effect.

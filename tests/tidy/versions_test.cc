@@ -27,7 +27,7 @@ const std::vector<VersionSpelling> kVersionSpellings{
     {"semantics !="},
     {"engine == \""},
     {"engine != \""},
-    {"rules() ==", {kTokenReader}},
+    {"rules() ==", {kTokenReader, "tools/api/saved_scenarios.cc"}},
     {"rules() !="},
     // These ask what the format of a saved file could hold.
     {"is_earlier_engine(",
@@ -35,14 +35,15 @@ const std::vector<VersionSpelling> kVersionSpellings{
     // The readers of files, saved runs and tokens, and the reports.
     {"::of_engine(",
      {"sim/scenario/", kTokenReader, "sim/explore/campaign/campaign_header.h",
-      "sim/explore/campaign/run_one.cc", "sim/explore/campaign/tally.cc",
-      "sim/explore/campaign/system_campaign.cc", "tools/api/with_seed.cc",
-      "tools/api/loading/saved_tables.cc", "tools/files/saved_program.cc",
+      "sim/explore/campaign/run_one.cc", "sim/explore/campaign/shard_report.cc",
+      "sim/explore/campaign/tally.cc", "sim/explore/campaign/system_campaign.cc",
+      "tools/api/with_seed.cc", "tools/api/loading/saved_tables.cc", "tools/files/saved_program.cc",
       "tools/programs/grader/lab/lab.cc", "tools/programs/grader/lab/check_lab_tests.cc"}},
     {".are_old()",
      {"sim/scenario/", kTokenReader, "tools/programs/grader/lab/check_lab_tests.cc", "tools/cli/",
-      "tools/api/fuzz.cc", "tools/files/saved_program.h", "tools/programs/harness_flags.cc",
-      "tools/programs/nemesis.cc"}}};
+      "sim/explore/campaign/shard_report.cc", "tools/api/saved_scenarios.cc",
+      "tools/api/system_scenarios.cc", "tools/api/fuzz.cc", "tools/files/saved_program.h",
+      "tools/programs/harness_flags.cc", "tools/programs/nemesis.cc"}}};
 
 bool declares_released_field(std::string_view line) {
   return line.ends_with("semantics = FaultSemantics::current;") ||

@@ -113,19 +113,17 @@ TEST(OwnProgram, ACampaignNamesWhatItDidNotCheck) {
   for (const char* verb : {"run", "fuzz"}) {
     const std::vector<std::string> text{verb, "--runs", "2"};
     const std::vector<std::string> json{verb, "--runs", "2", "--format", "json"};
-    // No caller reports the fact that `positive` checks, which only a campaign has to.
-    const int of_caller = std::string_view(verb) == "fuzz" ? 4 : 0;
     flaw = Flaw::idle;
     expect_output("ticker", text, 4,
                   "no message was sent.*properties none received a fact or an operation");
     expect_output("ticker", json, 4, R"("properties_had_no_input":true)");
-    expect_output("caller", text, of_caller, "never succeeded: Ticked, cas\n");
-    expect_output("caller", json, of_caller,
-                  R"("never_succeeded":."Ticked","cas".*without_effect":\[])");
+    expect_output("caller", text, 4, "never succeeded: Ticked, cas\n");
+    expect_output("caller", json, 4, R"("never_succeeded":."Ticked","cas".*without_effect":\[])");
     expect_output("caller", {verb, "--runs", "10"}, 4, "no Ticked or cas succeeded");
     flaw = Flaw::none;
     expect_output("ticker", text, 0, "seeds 1 to 2[^\n]*\nliveness +not checked[^:]*:[^:]*\nran ");
-    expect_output("caller", text, of_caller, "had no success\nproperties none");
+    // No caller reports the fact that `positive` checks.
+    expect_output("caller", text, 4, "had no success\nproperties none");
   }
 }
 
