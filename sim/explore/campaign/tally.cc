@@ -70,10 +70,15 @@ void require_some_test(ScenarioOutcome& outcome) {
                                  "with --env, or in a Procfile's .env"});
 }
 
+// Counts the runs whose rules the user has written. `merge` cannot tell that from the scenario,
+// because a report holds the default swarm in its expanded form.
+constexpr const char* kOwnRules = "/own_rules";
+
 // A rule of a swarm, or one with "share_of_runs", is absent from many runs. So one that has not
 // acted counts only after as many runs as a probe gets, or after a few if no rule has acted.
 std::string idle_sampled_faults(const Evidence& sum) {
   constexpr uint64_t kFewRuns = 10;
+  if (!sum.fault_kinds.contains(kOwnRules)) return "";
   std::vector<std::string> idle;
   bool has_acted = false;
   for (const auto& [label, runs] : sum.faults) {
@@ -213,6 +218,7 @@ void Tally::add(RunSummary summary) {
   outcome_.span = std::max(outcome_.span, summary.index() + 1);
   outcome_.events += summary.counts.events;
   outcome_.evidence.add(summary.evidence);
+  if (demands_sampled_faults_) ++outcome_.evidence.fault_kinds[kOwnRules];
   if (summary.counts.nodes > 0) ++outcome_.evidence.cluster_sizes[summary.counts.nodes];
   outcome_.verified += summary.verified ? 1 : 0;
   for (const auto& [name, times] : summary.probes) outcome_.probes[name] += times > 0 ? 1 : 0;
@@ -284,7 +290,7 @@ void Tally::apply_campaign_rules() {
   const bool has_idle_entry =
       sum.story.account && !idle_entries(*sum.story.account, input_.demanded_entries).empty();
   if (demands_written_faults_ && !has_idle_entry) input_.idle_fault = idle_written_faults(sum);
-  if (demands_sampled_faults_ && !has_idle_entry && input_.idle_fault.empty())
+  if (demands_written_faults_ && !has_idle_entry && input_.idle_fault.empty())
     input_.idle_fault = idle_sampled_faults(sum);
   if (demands_named_kinds_ && input_.idle_fault.empty()) input_.idle_fault = idle_named_kinds(sum);
   outcome_.objections = apply_rules(input_, RuleScope::campaign, RuleScope::campaign);
