@@ -101,7 +101,10 @@ bool ends_system(const ScenarioOutcome& outcome, const CampaignOptions& options)
     return is_unfinished(failure.first) &&
            !EngineRules::of_engine(failure.first.engine).has(quirk::unrecognised_livelocks);
   };
-  return has_violation(outcome) ||
+  const auto is_final = [&](const DistinctFailure& failure) {
+    return !failure.is_undecided() && !is_incidental(failure, outcome);
+  };
+  return std::any_of(outcome.failures.begin(), outcome.failures.end(), is_final) ||
          (options.until_failure &&
           std::any_of(outcome.failures.begin(), outcome.failures.end(), is_too_slow));
 }
