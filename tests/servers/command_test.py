@@ -189,10 +189,10 @@ class Verdicts(Project):
         report = self.ordain("test --runs 3 -j 1 --time-limit 60 -- ./flaky 0")
         self.assertEqual(faults(), [])
         if "--faults switch" in report:  # only x86-64 has them
-            report = self.ordain(row(report, "next"))
-        self.assertEqual(row(report, "next"),
-                         "ordain test --runs 3 --faults stall --time-limit 60 -- ./flaky 0")
-        self.assertNotIn("--faults stall", self.ordain(row(report, "next")))
+            # This script has no second thread.
+            self.assertIn("switch had no effect", flat(self.ordain(row(report, "next"), 4)))
+        report = self.ordain("test --runs 3 --faults stall --time-limit 60 -- ./flaky 0")
+        self.assertNotIn("--faults stall", report)
         self.assertEqual(faults(), [["stall"]])
         self.ordain("test --faults auto -- true")
         self.assertEqual(faults(), [["stall"]])
@@ -271,7 +271,7 @@ class Output(Project):
         saved = json.loads(repro)["repro"]["fingerprint"]
         line = "replay repro.json --lenient --format json -- sh tap.sh"
         self.assertEqual(json.loads(self.ordain(line))["violations"][0]["fingerprint"], saved)
-        self.write("repro.json", repro.replace('"0.13"', '"0.14"'))
+        self.write("repro.json", repro.replace('"0.13"', '"0.15"'))
         self.ordain(line, 1)
 
     def test_junit_has_no_case_about_servers(self):
@@ -288,12 +288,9 @@ class Output(Project):
                          ["exits_with_0 violated in 10 runs"])
         self.assertEqual(xml.count("reproduce: "), 4)
 
-    def test_only_a_lack_of_stalls_in_most_runs_gets_a_warning(self):
-        lacking = 0
-        for seed in range(1, 21):
-            self.ordain(f"test --seed {seed} --faults stall -- true")
-            lacking += "the command ended too soon" in flat(self.errors)
-        self.assertTrue(0 < lacking <= 10, lacking)
+    def test_only_a_lack_of_stalls_in_every_run_is_undecided(self):
+        self.assertIn("the command ended too soon",
+                      flat(self.ordain("test --seed 1 --faults stall -- true", 4)))
         self.ordain("test --runs 20 -j 1 --faults stall -- true")
         self.assertEqual(self.errors, "")
 

@@ -122,7 +122,9 @@ class FaultKinds(unittest.TestCase):
     def check_with_protocol(self, kind):
         rules = rules_of(kind)
         for keys in ({"faults": rules}, {"events": [*rules, {"wait": "1s"}]}):
-            self.check_run(kind, 0, "run", self.save("passing.json", {**RAFT, **keys}))
+            # A story's liar must deviate, and this one has no behaviour.
+            status = 4 if kind == "byzantine" and "events" in keys else 0
+            self.check_run(kind, status, "run", self.save("passing.json", {**RAFT, **keys}))
         failing = self.save("failing.json", {**RAFT, "faults": rules, "events": FAILING_STORY})
         self.check_shrinking(kind, failing)
 

@@ -26,7 +26,7 @@ case_shards_after_edit() { # slow
   shard() { "$ORDAIN" fuzz s.json --runs 1 --shard 0/1 --report out/ "${node[@]}" late; }
   exits 0 shard
   exits 0 "$ORDAIN" merge out "${node[@]}" late
-  exits 2 "$ORDAIN" merge out; says 'may have changed.*--bin'
+  exits 2 "$ORDAIN" merge out; says '--bin'
   echo 'x = 1 / 0' >late.py
   exits 2 shard; says late.py
   exits 2 "$ORDAIN" merge out "${node[@]}" late; says late.py
