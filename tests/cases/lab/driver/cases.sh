@@ -20,7 +20,7 @@ case_is_spared() { # slow
   sed -i 's/self.finish()/self.heal()\n\n    crashed, healed = Driver.log, Driver.finish/' \
     store/driver.py
   drives 0 run store/crash.json --verify --set /network/loss=100% --set /duration=1000s \
-    --set '/faults/-={"at": "1ms", "crash": "driver"}' --format json
+    --set '/faults/-={"at": "1ms", "crash": "driver"}' --set /expect/idle_faults=true --format json
   holds 'r["virtual_time_ns"] < 3e9 and r["faults"] == {"crash": 1}'
   drives 0 run store/crash.json --timeline; says 'driver logs: n1'
 }
