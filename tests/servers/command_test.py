@@ -271,8 +271,8 @@ class Output(Project):
         saved = json.loads(repro)["repro"]["fingerprint"]
         line = "replay repro.json --lenient --format json -- sh tap.sh"
         self.assertEqual(json.loads(self.ordain(line))["violations"][0]["fingerprint"], saved)
-        self.write("repro.json", repro.replace('"0.13"', '"0.15"'))
-        self.ordain(line, 1)
+        self.write("repro.json", repro.replace('"0.13"', '"0.14"'))
+        self.assertNotEqual(json.loads(self.ordain(line))["violations"][0]["fingerprint"], saved)
 
     def test_junit_has_no_case_about_servers(self):
         for flags, command, status in ("", "true", 0), ("--runs 2 -j 1", "false", 1):

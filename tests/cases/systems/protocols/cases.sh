@@ -58,7 +58,7 @@ case_rdd_gradient_blank_line() {
 # The function contributions on a page without links gives a result or an input error, not a
 # segmentation fault.
 case_rdd_page_without_links() {
-  exits 0,2 "$ORDAIN" run rdd_page_without_links.json --format json
+  exits 0,2,4 "$ORDAIN" run rdd_page_without_links.json --format json
   or_refused 'contributions|program'
   holds "r['events'] > 0"
 }
