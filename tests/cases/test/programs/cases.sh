@@ -178,7 +178,7 @@ case_campaign() { # slow
       --bin node.py --strategy random --runs 3 --shard $shard/2 --report shards/
   done
   exits 2 "$ORDAIN" merge shards
-  says 'name it with --bin'
+  says 'add --bin'
   exits 1 "$ORDAIN" merge shards --bin node.py --no-shrink --format json
   holds "[(f['fingerprint'], f['seed'], f['count']) for f in r['failures']] == $found"
   nothing_is_left
