@@ -20,8 +20,8 @@ struct AnyElement {
 template <class T>
 struct AnyBase {
   template <class Base>
-  requires(std::is_base_of_v<Base, T> && !std::is_same_v<Base, T>) operator Base()
-      const {  // NOLINT(google-explicit-constructor)
+  // NOLINTNEXTLINE(google-explicit-constructor)
+  requires(std::is_base_of_v<Base, T> && !std::is_same_v<Base, T>) operator Base() const {
     __builtin_unreachable();
   }
 };
@@ -51,10 +51,8 @@ constexpr bool omits_member(List<Field...>) {
   constexpr size_t kMostBytes = (aligned(sizeof(FieldType<T, Field>), alignof(T)) + ... + 0);
   if constexpr (std::is_empty_v<T> || std::is_polymorphic_v<T>) {
     return false;
-  } else if constexpr (sizeof(T) > kMostBytes) {
-    return true;
-  } else if constexpr (!std::is_aggregate_v<T>) {
-    return false;  // its size cannot tell an omitted member from another order
+  } else if constexpr (sizeof(T) > kMostBytes || !std::is_aggregate_v<T>) {
+    return sizeof(T) > kMostBytes;  // a smaller size cannot tell an omission from another order
   } else if constexpr (requires { T{AnyBaseWithMembers<T>{}}; }) {
     return !(is_inherited<T>(Field::pointer) || ...);
   } else {
