@@ -184,7 +184,8 @@ it('opens a link of engine 0.11 with its story and at its time', async () => {
   const saved = (name: string) => readFileSync(join(kRoot, 'tests/released/0.11', name), 'utf8').trim();
   const {events, duration} = JSON.parse(saved('stories/playground.json'));
   await page.goto(new URL(saved('playground_link.txt'), page.url()).href);
-  await entries(events.length);
+  await entries(events.length + 1);
+  await page.getByRole('button', {name: 'Remove: Rules of engine 0.11'}).waitFor();
   await expect.poll(clock, soon).toBeCloseTo(parseFloat(duration), 2);
   expect((await download()).events).toEqual(events);
 });
