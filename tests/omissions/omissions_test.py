@@ -62,7 +62,8 @@ class Case:
     def fault(self, *kinds):
         """Returns a fault for a run of two seconds."""
         at = self.random.randrange(300, 1200)
-        at = self.pick("late fault", at, at + self.random.choice([2000, 60_000]))
+        # A cluster's run also has the time for its start, so it lasts longer than its limit.
+        at = self.pick("late fault", at, at + self.random.choice([5000, 60_000]))
         return {"at": f"{at}ms", **self.random.choice(kinds), "for": "300ms"}
 
     def campaign(self, program, *subject, verbs=("run", "series", "fuzz", "shards")):
