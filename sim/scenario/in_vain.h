@@ -1,4 +1,4 @@
-// What a scenario asks for in vain. A saved run is exempt, because shrinking leaves such things.
+// Settings that have no effect. A saved run is exempt, because shrinking leaves some behind.
 #pragma once
 
 #include <map>

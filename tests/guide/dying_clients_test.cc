@@ -1,4 +1,4 @@
-// Clients without a disk die for good, which exposes a lock that only its owner can release.
+// Clients without a disk crash permanently, which exposes a lock that only its owner can release.
 #include <gtest/gtest.h>
 #include <ordain/api.h>
 #include <ordain/property.h>

@@ -331,7 +331,7 @@ class Building(Project):
         self.run_lines("build: make\na: ./tool a/b; sleep 99")
         self.assertEqual(self.log("a"), ["a/b"])
         self.write("Makefile", "tool: Makefile\n\tno-compiler\n")
-        output = self.run_lines("build: make # anew\na: ./tool a/b; sleep 99", status=2)
+        output = self.run_lines("build: make # again\na: ./tool a/b; sleep 99", status=2)
         self.assertIn("remove the line `build:`", " ".join(output.split()))
 
     def test_go_run_is_built_once(self):
