@@ -155,11 +155,16 @@ struct ProgramStart {
   ThreadDelays delays = ThreadDelays::usual;
 };
 
-// What another user needs to run the same programs. It holds no value that may be a secret.
+// What selects the programs of a run. It holds no value that may be a secret.
 struct ProgramSelection {
   std::map<std::string, std::string> versions{};   // by package
   std::map<std::string, std::string> variables{};  // of a cluster file
   std::vector<std::string> package_folders{};      // on this host
+  std::string project{};  // the folder on this host to which saved paths are relative
+  std::string folder{};   // in which a lone command sees its project, below the node's own
+  // The settings' hashes as engines up to 0.14 saved them. They cover secrets, so they are only
+  // compared.
+  std::map<std::string, std::string> unkeyed_hashes{};
 };
 
 // Starts the program that the user has named. A scenario never names one.
@@ -178,7 +183,7 @@ class ProgramLauncher {
   // Returns the likely reason why the same inputs gave two outputs, as a clause.
   virtual std::string likely_nondeterminism() = 0;
   // Returns a hash of the executable and of each file that this process's programs have read
-  // outside their folders, by path.
+  // outside their folders, by the path that a saved run has for it.
   virtual std::map<std::string, std::string> files_read() = 0;
   virtual ProgramSelection selection() { return {}; }
   // Makes these files and folders of the host look absent to later programs, in place of those of

@@ -9,8 +9,8 @@ namespace ordain {
 namespace {
 
 // A shrunk repro and its unshrunk run share these members of "repro".
-constexpr const char* kSharedByBothRuns[] = {"search", "processor", "versions", "variables",
-                                             "files"};
+constexpr const char* kSharedByBothRuns[] = {"search",    "processor", "versions",
+                                             "variables", "folder",    "files"};
 
 Value changes_between(Value from, Value to, std::initializer_list<const char*> ignored) {
   for (const char* key : ignored) {
