@@ -97,7 +97,7 @@ void require_unlocked(const PathClaim& output, const FileId& id) {
   constexpr int kDescriptors = 256;
   if (!is_locked_file(output.path)) return;
   for (int descriptor = 0; descriptor < kDescriptors; ++descriptor) {
-    if (is_open_as(descriptor, id) && read_records(output.path).head.empty()) return;
+    if (is_open_as(descriptor, id) && read_head_record(output.path).empty()) return;
   }
   refuse_output(output, "is locked: a campaign or another program is using it");
 }

@@ -67,8 +67,8 @@ class ReportSearch {
       return;
     }
     note_input(path.string());
-    const Records records = read_records(path.string());
-    const std::optional<ShardHeader> header = read_shard_header(path.string(), records.head);
+    const std::string head = read_head_record(path.string());
+    const std::optional<ShardHeader> header = read_shard_header(path.string(), head);
     if (!header) return unread_.push_back(path.string() + " is truncated or damaged");
     reports_.push_back(path.string());
     shards_.insert(header->shard.number);

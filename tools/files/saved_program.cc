@@ -5,6 +5,7 @@
 
 #include "sim/explore/campaign/campaign_header.h"
 #include "sim/explore/campaign/record_file.h"
+#include "sim/explore/campaign/resume_file.h"
 #include "sim/explore/campaign/shard_report.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/files/read_file.h"
@@ -37,11 +38,8 @@ SavedProgram program_of_campaign(const std::string& path) {
   std::string engine;
   if (const ResumeHeader header(records.head); header.is_resume_file) {
     engine = header.engine;
-    for (const std::string& record : records.items) {
-      WireReader fields(record);
-      fields.number();  // the scenario
-      hashes.merge(decode_summary(fields.text(), header.engine).program);
-    }
+    for (const std::string& record : records.items)
+      hashes.merge(hashes_in_resume_record(record, engine));
   } else if (const auto shard = read_shard_header(path, records.head)) {
     engine = shard->engine;
     for (const std::string& record : records.items)

@@ -12,8 +12,7 @@
 #include "sim/explore/campaign/campaign_header.h"
 #include "sim/explore/campaign/execute.h"
 #include "sim/explore/campaign/lost_run.h"
-#include "sim/explore/campaign/record_file.h"
-#include "sim/explore/campaign/same_campaign.h"
+#include "sim/explore/campaign/resume_file.h"
 #include "sim/explore/campaign/scenario_track.h"
 #include "sim/explore/campaign/shard_report.h"
 #include "sim/explore/campaign/slow_runs.h"
@@ -22,17 +21,17 @@
 #include "sim/explore/campaign/tally.h"
 #include "sim/explore/campaign/time_limit.h"
 #include "sim/explore/campaign/time_shares.h"
-#include "sim/explore/campaign/wire.h"
 #include "sim/explore/campaign/worker_runs.h"
 #include "sim/explore/strategy/coverage.h"
-#include "sim/run/engine_version.h"
-#include "sim/scenario/repro.h"
 
 namespace ordain {
 namespace {
 
 using Track = ScenarioTrack;
 using WallClock = std::chrono::steady_clock;
+
+constexpr int64_t kCheckpointMs = 200;    // the work that a kill loses
+constexpr int64_t kCheckpointPause = 20;  // times its duration, so a slow disk costs at most 5%
 
 // A state is news once in a campaign, whichever strategy's run came to it.
 void keep_new(std::vector<Covered>& coverage, const KnownStates& seen) {
@@ -76,7 +75,7 @@ class Campaign {
       track.runs = runs_of_role(each.role, options.runs);
       storms_.add_scenario(track.system, each.role);
     }
-    if (!options.resume.empty()) open_resume_file(resume_head(scenarios, options));
+    if (!options.resume.empty()) resume(resume_head(scenarios, options));
     if (!options.report.empty())
       open_report(shard_head(scenarios, options, block_size_, saved.engine));
     for (const Track& track : tracks_) resumed_runs_ += track.tally.outcome().runs;
@@ -91,13 +90,13 @@ class Campaign {
     const bool reserves_time = std::any_of(tracks_.begin(), tracks_.end(), is_last_resort);
     run_stage(false, reserves_time ? options_.time - options_.time / 10 : options_.time);
     run_stage(true, options_.time);
+    save_checkpoint();
     for (Track& track : tracks_) {  // as far as the time allowed
-      if (options_.runs == 0 && track.block.outcome().runs > 0) end_block(track);
+      if (options_.runs == 0 && !track.done && track.block.outcome().runs > 0) end_block(track);
     }
     CampaignOutcome out;
     out.interrupted = options_.stop && options_.stop();
     if (options_.runs == 0 && !out.interrupted) remember(report_, encode_block({0, kEndOfShard}));
-    remember(report_, "");
     out.trouble = trouble_;
     out.resumed_runs = resumed_runs_;
     out.block_size = block_size_;
@@ -141,7 +140,8 @@ class Campaign {
     if (index == 0) out.watch = options_.first_run;
     return out;
   }
-  void open_resume_file(const std::string& head);
+  void resume(const std::string& head);
+  void save_checkpoint();
   void open_report(const std::string& head);
   bool stops_early(const Track& track) const {
     return stops_at_violation(track.given.role, options_);
@@ -155,12 +155,13 @@ class Campaign {
   RunPlace workers_for(Track& track, const std::vector<uint64_t>& runs);
   void announce(Track& track, const Tally& tally) const;
   void announce(Track& track, const RunSummary& summary) const;
-  void note_run(Track& track, RunSummary& summary, bool record);
+  void note_run(Track& track, RunSummary& summary);
+  bool is_at_end(const Track& track) const;
   void know(const BlockReport& block);
   void end_block(Track& track);
   void remember(std::unique_ptr<RecordFile>& file, const std::string& record);
   RunSummary lost(const Track& track, uint64_t index, const WorkResult& result) const;
-  void tell(const Track& current, uint64_t of_batch) const;
+  void tell(const Track& current, uint64_t of_batch);
 
   const Registry& registry_;
   const CampaignOptions& options_;
@@ -173,35 +174,31 @@ class Campaign {
   StormCount storms_;
   SlowRuns slow_runs_;
   std::unique_ptr<RecordFile> resume_, report_;  // where asked for
+  bool has_unsaved_runs_ = false;
+  int64_t next_checkpoint_ms_ = kCheckpointMs;
   std::string trouble_;
   uint64_t resumed_runs_ = 0;
   ProgramHashes hashes_, unsaved_hashes_;
 };
 
-// The runs of an older engine stay counted, and this engine adds to them.
-void Campaign::open_resume_file(const std::string& head) {
-  std::string engine;
-  const auto accepts = [&](const std::string& text) {
-    const ResumeHeader found(text);
-    if (!found.is_resume_file) return false;
-    engine = found.engine;
-    refuse_newer_engine(options_.resume, engine);
-    const ResumeHeader own(head);
-    return found.campaign == own.campaign &&
-           has_same_scenarios(options_.resume, found.scenarios, own.scenarios);
-  };
-  const auto take = [&](const std::string& record) {
-    WireReader fields(record);
-    const uint64_t scenario = fields.number();
-    RunSummary summary = decode_summary(fields.text(), engine);
-    refuse_newer_engine(options_.resume, summary.engine);
-    Track& track = tracks_.at(scenario);
-    // Two campaigns may have written the same run, if the file was not locked.
-    if (summary.index() < track.next) return;
-    note_run(track, summary, false);
+void Campaign::resume(const std::string& head) {
+  const auto take_run = [&](Track& track, RunSummary& summary) {
+    note_run(track, summary);
     track.tally.add(std::move(summary));
   };
-  resume_ = std::make_unique<RecordFile>("--resume", options_.resume, head, take, accepts);
+  resume_ = open_resume_file(options_.resume, head, tracks_, hashes_, take_run);
+  for (Track& track : tracks_) {
+    for (const auto& [block, storms] : track.storms) storms_.add(track.number, block, storms);
+    track.done = is_at_end(track);
+  }
+}
+
+void Campaign::save_checkpoint() {
+  if (!resume_ || !std::exchange(has_unsaved_runs_, false)) return;
+  const int64_t began_ms = elapsed_ms();
+  remember(resume_, encode_checkpoint(tracks_, hashes_));
+  next_checkpoint_ms_ =
+      began_ms + std::max(kCheckpointMs, kCheckpointPause * (elapsed_ms() - began_ms));
 }
 
 void Campaign::open_report(const std::string& head) {
@@ -229,7 +226,8 @@ void Campaign::open_report(const std::string& head) {
   report_ = std::make_unique<RecordFile>("--report", options_.report, head, take, accepts);
 }
 
-void Campaign::tell(const Track& current, uint64_t of_batch) const {
+void Campaign::tell(const Track& current, uint64_t of_batch) {
+  if (elapsed_ms() >= next_checkpoint_ms_) save_checkpoint();
   if (!options_.progress) return;
   CampaignProgress progress{of_batch, 0, 0};
   std::set<std::pair<size_t, uint64_t>> failures;
@@ -357,7 +355,6 @@ RunPlace Campaign::workers_for(Track& track, const std::vector<uint64_t>& runs) 
     slow_runs_.begin_batch(runs, options_.workers.jobs, elapsed_ms());
     how.on_arrival = [&](const RunSummary& summary) {
       slow_runs_.end_run(summary.index(), elapsed_ms());
-      remember(resume_, "");
       announce(track, summary);
     };
   }
@@ -377,9 +374,10 @@ void Campaign::batch(Track& track, const CampaignTurn& turn) {
     if (!made.attachment.empty()) options_.first_run->receive(made.attachment);
     // Once stopped, what lies beyond a run that had no time to end counts, but is not remembered:
     // a resumed campaign goes on from there.
-    track.has_gap |= i != counted++;
+    if (i != counted++ && !track.has_gap()) track.before_gap = encode_track(track);
+    has_unsaved_runs_ = true;
     track.abandoned.erase(runs[i]);
-    note_run(track, made.summary, !track.has_gap);
+    note_run(track, made.summary);
     if (made.summary.is_storm) announce(track, made.summary);
   };
   series.is_done = [&] { return is_done(track); };
@@ -394,7 +392,6 @@ void Campaign::batch(Track& track, const CampaignTurn& turn) {
   series.place = workers_for(track, runs);
   repeat(series, track.tally);
   announce(track, track.tally);
-  remember(resume_, "");
   track.block_ms += elapsed_ms() - batch_began_ms_;
   if (!is_aborted()) slow_runs_.end_batch();  // otherwise the last progress names the slow run
   tell(track, 0);
@@ -404,7 +401,7 @@ void Campaign::batch(Track& track, const CampaignTurn& turn) {
 void Campaign::remember(std::unique_ptr<RecordFile>& file, const std::string& record) {
   if (!file) return;
   try {
-    record.empty() ? file->flush() : file->add(record);
+    file == resume_ ? file->replace(record) : file->add(record);
   } catch (const InputError& error) {
     trouble_ = error.what();
     file.reset();
@@ -418,50 +415,40 @@ void Campaign::know(const BlockReport& block) {
   note_hashes(block.program);
   track.tally.add(block.outcome);
   track.reported.insert(block.block);
-  storms_.add(track.number, block.block, block.outcome);
+  storms_.add(track.number, block.block, storms_in(block.outcome));
 }
 
 // The block is done, or as much of it as will be. One with a gap is reported only where nobody
 // knows how many runs there are to be.
 void Campaign::end_block(Track& track) {
   const uint64_t number = block_of(track.next - 1, block_size_).number;
-  storms_.add(track.number, number, track.block.outcome());
-  if (report_ && (!track.has_gap || options_.runs == 0)) {
+  if (const uint64_t storms = storms_in(track.block.outcome()); storms > 0)
+    storms_.add(track.number, number, track.storms[number] = storms);
+  if (report_ && (!track.has_gap() || options_.runs == 0)) {
     const int64_t wall_ms = track.block_ms + elapsed_ms() - batch_began_ms_;
-    remember(report_, encode_block({track.number, number, wall_ms, track.block.finish(),
+    remember(report_, encode_block({track.number, number, wall_ms, Tally(track.block).finish(),
                                     std::exchange(unsaved_hashes_, {})}));
-    remember(report_, "");
   }
   track.block_ms = batch_began_ms_ - elapsed_ms();  // what the batch has taken so far is told
-  track.begin_block();
+  // A resumed campaign with more runs continues the block.
+  if (track.next == block_of(track.next - 1, block_size_).end) track.begin_block();
 }
 
-// Strategies learn at the ends of batches: what they learn in one must not depend on whether it was
-// interrupted.
-void Campaign::note_run(Track& track, RunSummary& summary, bool record) {
+bool Campaign::is_at_end(const Track& track) const {
+  return (track.runs != 0 && track.next >= track.runs) ||
+         storms_in(track.block.outcome()) >= kMostStorms ||
+         (stops_early(track) && ends_search(track.block.outcome()));
+}
+
+void Campaign::note_run(Track& track, RunSummary& summary) {
   const uint64_t index = summary.index();
   keep_new(summary.learned.coverage, track.seen);
-  for (const Covered& covered : summary.learned.coverage) track.seen.add(covered.state);
   note_hashes(std::exchange(summary.program, {}));
-  if (record && resume_) {
-    summary.program = std::exchange(unsaved_hashes_, {});
-    WireWriter out;
-    out.number(track.number);
-    out.text(encode_summary(summary));
-    remember(resume_, out.take());
-  }
-  track.to_learn.push_back(std::move(summary.learned));
-  summary.learned = {track.to_learn.back().index, track.to_learn.back().seed, 0, {}, {}};
+  track.learn(std::exchange(summary.learned, {index, summary.seed(), 0, {}, {}}));
   if (!summary.token.empty()) summary.arguments = track.given.arguments;
   track.block.add(summary);
   track.next = index + 1;
-  if (index + 1 == batch_end(index)) {
-    for (const Learned& learned : track.to_learn) track.strategy->learn(learned);
-    track.to_learn.clear();
-  }
-  track.done = (track.runs != 0 && track.next >= track.runs) ||
-               storms_in(track.block.outcome()) >= kMostStorms ||
-               (stops_early(track) && ends_search(track.block.outcome()));
+  track.done = is_at_end(track);
   if (track.done || track.next == block_of(index, block_size_).end) end_block(track);
 }
 

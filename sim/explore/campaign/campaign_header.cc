@@ -37,12 +37,12 @@ std::string resume_head(const std::vector<CampaignScenario>& scenarios,
 
 SavedCampaign saved_campaign(const CampaignOptions& options) {
   if (options.report.empty()) {
-    const ResumeHeader header(read_records(options.resume).head);
+    const ResumeHeader header(read_head_record(options.resume));
     if (!header.is_resume_file) return {};
     return {header.strategy, header.engine, header.scenarios, {}, parse_u64(header.seed)};
   }
   const std::string& report = options.peer_report.empty() ? options.report : options.peer_report;
-  const auto header = read_shard_header(report, read_records(report).head);
+  const auto header = read_shard_header(report, read_head_record(report));
   if (!header) return {};
   WireReader campaign(header->campaign);
   const std::string strategy = campaign.text();

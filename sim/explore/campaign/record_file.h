@@ -15,9 +15,11 @@ namespace ordain {
 struct Records {
   std::string head;  // empty: there is no such file, or it is no file of records
   std::vector<std::string> items;
-  size_t bytes = 0;  // that are sound
+  size_t bytes = 0;               // that are sound
+  bool is_half_replaced = false;  // RecordFile::replace() was interrupted; `items` has its record
 };
 Records read_records(const std::string& path);
+std::string read_head_record(const std::string& path);  // reads no more than that
 
 class RecordFile {
  public:
@@ -31,17 +33,21 @@ class RecordFile {
 
   // These throw InputError, too, when the disk is full.
   void add(const std::string& record);
-  void flush();
+  // Makes this the only record. After a kill or a power cut, the file has it or the earlier ones.
+  void replace(const std::string& record);
 
  private:
   struct Close {
     void operator()(std::FILE* file) const { std::fclose(file); }
   };
   void append(const std::string& bytes);
+  void write_durably(uint64_t offset, const std::string& bytes);
+  void move_to_front(const std::string& frame);
   [[noreturn]] void fail() const;
 
   std::string option_;
   std::string path_;
+  uint64_t head_end_ = 0;
   std::unique_ptr<std::FILE, Close> file_;
 };
 

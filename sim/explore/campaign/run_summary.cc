@@ -12,29 +12,6 @@
 namespace ordain {
 namespace {
 
-void write_learned(WireWriter& out, const Learned& learned) {
-  out.number(learned.index);
-  out.number(learned.seed);
-  out.number(learned.messages);
-  out.list(learned.plan, [&](uint64_t word) { out.number(word); });
-  out.list(learned.coverage, [&](const Covered& covered) {
-    out.number(covered.state);
-    out.number(covered.choices);
-  });
-}
-
-void read_learned(WireReader& in, Learned& learned) {
-  learned.index = in.number();
-  learned.seed = in.number();
-  learned.messages = in.number();
-  in.list([&] { learned.plan.push_back(in.number()); });
-  in.list([&] {
-    Covered& covered = learned.coverage.emplace_back();
-    covered.state = in.number();
-    covered.choices = in.number();
-  });
-}
-
 // Removes the entries whose names start with the prefix, and returns them without it.
 std::map<std::string, uint64_t> extract_prefixed(std::map<std::string, uint64_t>& counts,
                                                  std::string_view prefix) {
@@ -70,6 +47,29 @@ constexpr std::array kLaterCounts{&Evidence::runs_with_messages, &Evidence::runs
                                   &Evidence::runs_with_elections, &Evidence::runs_without_model};
 
 }  // namespace
+
+void write_learned(WireWriter& out, const Learned& learned) {
+  out.number(learned.index);
+  out.number(learned.seed);
+  out.number(learned.messages);
+  out.list(learned.plan, [&](uint64_t word) { out.number(word); });
+  out.list(learned.coverage, [&](const Covered& covered) {
+    out.number(covered.state);
+    out.number(covered.choices);
+  });
+}
+
+void read_learned(WireReader& in, Learned& learned) {
+  learned.index = in.number();
+  learned.seed = in.number();
+  learned.messages = in.number();
+  in.list([&] { learned.plan.push_back(in.number()); });
+  in.list([&] {
+    Covered& covered = learned.coverage.emplace_back();
+    covered.state = in.number();
+    covered.choices = in.number();
+  });
+}
 
 void write_evidence(WireWriter& out, const Evidence& evidence, const ProgramHashes& program) {
   for (const auto member : kEvidenceCounts) out.number(evidence.*member);

@@ -45,7 +45,7 @@ struct RunSummary {
   // Of a failing run: how its strategy changed the scenario, as `--set` options.
   std::vector<std::string> settings{};
   Evidence evidence{};
-  ProgramHashes program{};  // in a resume file: those that no earlier record has
+  ProgramHashes program{};  // in an older resume file: those that no earlier record has
   VerdictRule undecided_by = VerdictRule::limits;  // also for a lost run, and in older files
   // Of a failing run: the value of --seed that repeats it, a number or a token (seed_token.h). It
   // is empty if there is none, as for a run of an engine before 0.10.
@@ -78,6 +78,9 @@ std::string encode_summary(const RunSummary& summary);
 // Throws std::out_of_range when the bytes are not such a summary. Summaries before engine 0.4 do
 // not name their engine: they get `file_engine`, the one in the header of their file.
 RunSummary decode_summary(std::string_view bytes, std::string_view file_engine = "");
+
+void write_learned(WireWriter& out, const Learned& learned);
+void read_learned(WireReader& in, Learned& learned);
 
 void write_hashes(WireWriter& out, const ProgramHashes& hashes);
 ProgramHashes read_hashes(WireReader& in);  // empty at the end of a record of an older engine

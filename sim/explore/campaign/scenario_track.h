@@ -21,9 +21,23 @@ struct ScenarioTrack {
   void begin_block() {
     strategy = entry.make();
     seen = {};
-    to_learn.clear();
+    learned.clear();
+    taught = 0;
     block = Tally(scenario);
   }
+
+  // Strategies learn at the ends of batches: what they learn in one must not depend on whether it
+  // was interrupted.
+  void learn(Learned run) {
+    if (!strategy->learns()) return;
+    for (const Covered& covered : run.coverage) seen.add(covered.state);
+    const uint64_t index = learned.emplace_back(std::move(run)).index;
+    if (index + 1 != batch_end(index)) return;
+    for (; taught < learned.size(); ++taught) strategy->learn(learned[taught]);
+  }
+
+  // The campaign was stopped, and a run before others had no time to end.
+  bool has_gap() const { return !before_gap.empty(); }
 
   uint64_t number;  // of the campaign's scenarios
   const CampaignScenario& given;
@@ -34,7 +48,8 @@ struct ScenarioTrack {
   uint64_t runs = 0;  // at most; 0: without limit
   uint64_t next = 0;  // run
   bool done = false;
-  bool has_gap = false;  // the campaign was stopped, and a run before others had no time to end
+  std::string before_gap;  // the result of encode_track(), from which a resumed campaign goes on
+  std::map<uint64_t, uint64_t> storms;           // by the number of each ended block that has any
   std::set<uint64_t> reported;                   // blocks, by their numbers
   std::set<std::pair<Verdict, uint64_t>> found;  // fingerprints, also of runs not yet counted
   std::map<uint64_t, std::string> abandoned;     // the values of --seed, by run
@@ -43,7 +58,8 @@ struct ScenarioTrack {
   KnownStates seen;  // by any run
   Tally block{scenario};
   int64_t block_ms = 0;
-  std::vector<Learned> to_learn;  // of the current batch
+  std::vector<Learned> learned;
+  size_t taught = 0;  // how many of them the strategy knows
 };
 
 inline bool is_last_resort(const ScenarioTrack& track) {

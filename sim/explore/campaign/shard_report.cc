@@ -219,7 +219,7 @@ void Shards::add_in_order(const MergedCampaign& merged, SystemRange system,
     if (found == blocks_.end())
       missing({static_cast<uint32_t>((block.number + i) % of_), of_}, "has not finished");
     tallies[i].add(found->second);
-    storms.add(i, block.number, found->second);
+    storms.add(i, block.number, storms_in(found->second));
     has_ended |= ends_system(found->second, merged.options);
     open.emplace(is_last, block.end, i);
   }

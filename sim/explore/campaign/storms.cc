@@ -14,8 +14,8 @@ void StormCount::add_scenario(SystemRange system, ScenarioRole role) {
   groups_.emplace_back(system.first, role == ScenarioRole::mutant_scenario);
 }
 
-void StormCount::add(size_t scenario, uint64_t block, const ScenarioOutcome& outcome) {
-  if (const uint64_t storms = storms_in(outcome); storms > 0) storms_[{block, scenario}] = storms;
+void StormCount::add(size_t scenario, uint64_t block, uint64_t storms) {
+  if (storms > 0) storms_[{block, scenario}] = storms;
 }
 
 bool StormCount::excludes(size_t scenario, uint64_t block) const {

@@ -20,7 +20,7 @@ uint64_t storms_in(const ScenarioOutcome& outcome);
 class StormCount {
  public:
   void add_scenario(SystemRange system, ScenarioRole role);  // in the order of their numbers
-  void add(size_t scenario, uint64_t block, const ScenarioOutcome& outcome);
+  void add(size_t scenario, uint64_t block, uint64_t storms);
   bool is_empty() const { return storms_.empty(); }
   bool excludes(size_t scenario, uint64_t block) const;
 
