@@ -2,6 +2,7 @@
 // which of its tests a violation stands for.
 #pragma once
 
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -28,5 +29,11 @@ std::string signature_of_tests(const std::vector<FailingTest>& tests);
 
 // Returns the labels, or nothing if the violation has another signature than that of its tests.
 std::vector<std::string> failing_tests_of(const Violation& violation);
+
+// Returns the lines that the violation quotes from the command's output, each under its words. The
+// words leave out numbers, such as "17", "250ms" and "0x1f". Returns nothing for other properties.
+std::map<std::string, std::string> quoted_output_of(const Violation& violation);
+// Returns a hash of those words, whatever the order of the lines, or 0 for other properties.
+uint64_t ending_of_output(const Violation& violation);
 
 }  // namespace ordain

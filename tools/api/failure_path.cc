@@ -39,7 +39,8 @@ void shrink_found_run(const Registry& registry, const Scenario& failing, const F
   };
   announce_shrinking(failing, plan);
   ShrinkOutcome outcome = ordain::shrink(failing, registry, limits);
-  if (!outcome.recurs) return;
+  if (!outcome.recurs || (plan.is_other_failure && plan.is_other_failure(outcome.violation)))
+    return;
   Scenario run = read_scenario(outcome.scenario, failing.source, registry);
   if (plan.store != nullptr && !plan.store->save_shrunk(outcome, run)) return;
   out.steps = outcome.steps;

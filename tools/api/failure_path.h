@@ -52,6 +52,8 @@ struct FailurePlan {
   bool may_repeat = true;  // if not, the run is only saved
   bool resumes = false;    // an earlier call has taken the run as far as its shrinking
   std::function<void(const Progress&)> progress{};  // receives kShrinkingStage
+  // If true of the shrunk run's violation, the run stays as it was found.
+  std::function<bool(const Violation&)> is_other_failure{};
 };
 
 // The unit of a Progress whose note names a saved failure that is about to be shrunk. Shrinking

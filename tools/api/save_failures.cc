@@ -18,6 +18,7 @@
 #include "sim/explore/repeated_runs.h"
 #include "sim/explore/shrink/shrink.h"
 #include "sim/platform/supervisor.h"
+#include "sim/scenario/lone_command.h"
 #include "sim/scenario/repro_origin.h"
 #include "tools/api/repro_files.h"
 #include "tools/api/with_seed.h"
@@ -128,7 +129,14 @@ class Saver {
   }
 
   void shrink(const CampaignScenario& scenario, SavedFailure& saved, ScenarioOutcome& tally) {
-    examine(scenario, saved, shrinking_plan(), tally);
+    FailurePlan plan = shrinking_plan();
+    plan.is_other_failure = [&](const Violation& shrunk) {
+      const uint64_t ending = ending_of_output(shrunk);
+      return ending != saved.failure.ending &&
+             std::any_of(tally.failures.begin(), tally.failures.end(),
+                         [&](const DistinctFailure& other) { return other.ending == ending; });
+    };
+    examine(scenario, saved, std::move(plan), tally);
   }
 
   bool has_diverged(const SavedFailure& saved) const {
@@ -362,8 +370,9 @@ std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& sce
   }
   const auto is_to_shrink = [&](const SavedFailure& saved) {
     return options.shrink && !options.folder.empty() && !saved.shrunk &&
-           !saver.has_diverged(saved) && !is_unfinished(saved.failure.first) &&
-           !saved.failure.prevents_start && can_shrink(saved.failure.first) &&
+           !saved.failure.repeats_tests && !saver.has_diverged(saved) &&
+           !is_unfinished(saved.failure.first) && !saved.failure.prevents_start &&
+           can_shrink(saved.failure.first) &&
            !is_part_of_storm(saved, out, outcome.scenarios[saved.scenario]);
   };
   const RepeatedRuns repeated;

@@ -276,8 +276,8 @@ void write_failure(JsonWriter& out, const SavedFailure& saved, const FuzzReport&
   out.field("fingerprint", hex64(failure.violation.fingerprint));
   out.field("seed", std::to_string(failure.first.seed()));
   write_text_or_null(out, "seed_token", failure.first.token);
-  out.field("count", failure.count +
-                         runs_of_repeated_tests(report.outcome.scenarios[saved.scenario], failure));
+  out.field("count", failure.count);
+  if (!failure.seeds.empty()) out.field("seeds", failure.seeds);
   if (const DistinctFailure* primary = primary_of(report, saved)) {
     out.field("part_of", hex64(primary->violation.fingerprint));
   }
@@ -321,6 +321,7 @@ void write_scenario_member(JsonWriter& out, const FuzzReport& report, size_t i) 
   out.field("as_expected", outcome.as_expected);
   if (outcome.span > outcome.runs) out.field("skipped_seeds", outcome.span - outcome.runs);
   write_unfinished(out, outcome.unfinished_seeds);
+  if (const auto seeds = unsaved_seeds(outcome); !seeds.empty()) out.field("unsaved_seeds", seeds);
   out.field("unreached", outcome.unreached);
   out.field("reach_missed", outcome.reach_missed);
   const auto unchecked = switched_off_properties(scenario.scenario, report.registry);

@@ -95,8 +95,11 @@ std::string CommandOutput::text(std::vector<FailingTest> tests) const {
 NodeError CommandOutput::failed_exit(const ProgramOutput& end, Duration runtime,
                                      EngineRules rules) {
   std::vector<FailingTest> tests = finish();
-  if (!tests.empty() && end.end != ProgramEnd::exited)
+  if (!tests.empty() && end.end != ProgramEnd::exited) {
     tests.push_back({"(the command " + end.why_ended + ")", ""});
+  } else if (!tests.empty() && tests_.lacks_closing_line()) {
+    tests.push_back({"(the command " + end.why_ended + " without the tests' closing line)", ""});
+  }
   std::string reason = "the command " + end.why_ended + " after " + format_seconds(runtime.ns) +
                        " of virtual time." + text(tests);
   if (!end.gaps.empty())

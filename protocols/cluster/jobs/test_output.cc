@@ -66,6 +66,7 @@ TestOutput::Failure* TestOutput::note_of(std::string_view test) {
 // because a logger may go on printing. With -v, these lines precede the result.
 void TestOutput::read_go(std::string_view line) {
   std::string_view rest = without_blanks(line);
+  if (line == "FAIL") awaits_closing_line_ = false;
   if (consume(rest, "=== RUN ") || consume(rest, "=== CONT ") || consume(rest, "=== NAME ")) {
     running_ = without_blanks(rest);
     if (section_ == Section::go) section_ = Section::none;
@@ -78,6 +79,7 @@ void TestOutput::read_go(std::string_view line) {
     running_.clear();
     section_ = Section::none;
     if (has_failed) begin(Section::go, before(name, "/"));
+    awaits_closing_line_ |= has_failed;
     if (section_ == Section::go && note)
       failures_.back() = {failures_.back().test, note.mapped().line, note.mapped().message};
     return;
@@ -98,6 +100,7 @@ void TestOutput::read_go_panic(std::string_view line) {
   if (consume(rest, "panic: ") || consume(rest, "fatal error: ")) {
     const bool is_dump = consume(rest, "test timed out") || consume(rest, "all goroutines");
     go_panic_ = is_dump ? "" : line;
+    awaits_closing_line_ = false;  // its stack names the failure
   } else if (!go_panic_.empty() && consume(rest, "goroutine ") && rest.ends_with("]:")) {
     const bool is_of_test = section_ == Section::go && go_panic_.ends_with(']');  // "[recovered]"
     if (!is_of_test) begin(Section::go, "a goroutine");
@@ -168,6 +171,9 @@ void TestOutput::read_googletest(std::string_view line) {
     const Failure first = note ? note.mapped() : Failure{};
     add(name(), first.line, first.message);
     is_in_googletest_ = false;
+    awaits_closing_line_ = true;
+  } else if (consume(line, "[  PASSED  ] ")) {
+    awaits_closing_line_ = false;
   } else if (line.ends_with(": Failure") && !notes_.contains(kKey)) {
     if (Failure* note = note_of(kKey)) note->line = source_line(line);
     needs_message_ = kKey;
@@ -206,14 +212,17 @@ void TestOutput::read_rust(std::string_view line) {
 // The details are those of Node.js, Perl's Test::More, Bats and libuv.
 void TestOutput::read_tap(std::string_view line) {
   line = without_blanks(line);
+  if (line.starts_with("1..")) tap_plans_ += parse_u64(before(after(line, ".."), " ")).value_or(0);
   const bool has_failed = consume(line, "not ok ");
   if (has_failed || consume(line, "ok ")) {
+    if (parse_u64(before(line, " "))) ++tap_results_;
     if (section_ == Section::tap) section_ = Section::none;
     const std::string directive = lower_case(std::string(after(line, "# ")));
     if (!has_failed || directive.starts_with("todo") || directive.starts_with("skip")) return;
     const std::string_view text = before(line, " # ");
     const std::string_view name = without_blanks(after(text, " "), "- ");
     if (!parse_u64(before(text, " "))) return;
+    has_tap_failure_ = true;
     return begin(Section::tap, name.empty() ? "test " + std::string(text) : std::string(name));
   }
   if (section_ != Section::tap) return;
@@ -231,6 +240,12 @@ void TestOutput::read_tap(std::string_view line) {
     if (path.ends_with(" on")) path.remove_suffix(sizeof "on");
     failure.line = source_line(path.substr(path.rfind(' ') + 1), after(line, " line "));
   }
+}
+
+// The plan of TAP, such as "1..5", may precede its results or follow them.
+bool TestOutput::lacks_closing_line() const {
+  return (awaits_closing_line_ && !is_in_googletest_) ||
+         (has_tap_failure_ && tap_results_ != tap_plans_);
 }
 
 std::vector<FailingTest> TestOutput::failing_tests() const {

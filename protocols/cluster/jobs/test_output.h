@@ -22,6 +22,9 @@ class TestOutput {
 
   // Returns them sorted, because parallel tests end in any order.
   std::vector<FailingTest> failing_tests() const;
+  // Returns whether a test has failed, and the runner has not reached its end. The other runners
+  // name their failing tests only there.
+  bool lacks_closing_line() const;
 
  private:
   struct Failure {
@@ -51,6 +54,9 @@ class TestOutput {
   bool is_in_googletest_ = false;  // `running_` has not ended
   bool is_in_pytest_failures_ = false, has_pytest_tracebacks_ = false;
   std::vector<std::string> rust_list_;
+  bool awaits_closing_line_ = false;  // of Go or GoogleTest
+  bool has_tap_failure_ = false;
+  uint64_t tap_results_ = 0, tap_plans_ = 0;  // those of subtests too
 };
 
 }  // namespace ordain::cluster

@@ -64,7 +64,7 @@ struct CampaignOptions {
   std::function<void(size_t scenario, const DistinctFailure&)> on_failure{};
 };
 
-// Failing runs of one scenario with one fingerprint.
+// Failing runs of one scenario with one fingerprint, and one ending of a lone command's output.
 struct DistinctFailure {
   Violation violation;  // of the first of them
   RunSummary first;
@@ -84,8 +84,12 @@ struct DistinctFailure {
   };
   std::vector<Variant> variants{};
   // An earlier scenario of the same system has this failure too, and only that one is saved. So it
-  // is with a lone command's failure if others have all its failing tests.
+  // is with the failures of a lone command that exceed the limit of test_groups.h.
   bool is_duplicate = false;
+  // These are set only for a lone command.
+  uint64_t ending = 0;               // see ending_of_output()
+  bool repeats_tests = false;        // earlier failures have all its failing tests
+  std::vector<std::string> seeds{};  // the value for --seed of each run
 
   // If so, `violation` only labels these runs in reports and file names.
   bool is_undecided() const { return first.verdict == Verdict::undecided; }

@@ -93,7 +93,8 @@ std::string case_xml(const std::string& suite, const JunitCase& each) {
 Conclusion with_seed_commands(Conclusion conclusion, const ScenarioOutcome& outcome) {
   for (VerdictReason& reason : conclusion.reasons) {
     for (const DistinctFailure& failure : outcome.failures) {
-      if (failure.seed_command.empty() || failure.violation.fingerprint != reason.fingerprint)
+      if (failure.seed_command.empty() || failure.violation.fingerprint != reason.fingerprint ||
+          failure.first.seed() != reason.seed)
         continue;
       reason.again += (reason.again.empty() ? "" : "\nfrom seed: ") + failure.seed_command;
     }

@@ -389,6 +389,8 @@ std::string encode_block(const BlockReport& block) {
   write_story_account(out, outcome.evidence.story);
   out.counts(outcome.evidence.fault_kinds);
   detail::write_remark_evidence(out, outcome.evidence);
+  for (const DistinctFailure& failure : outcome.failures)
+    out.list(failure.seeds, [&](const std::string& seed) { out.text(seed); });
   return out.take();
 }
 
@@ -433,6 +435,9 @@ BlockReport decode_block(std::string_view bytes, std::string_view file_engine) {
   read_story_account(in, outcome.evidence.story);
   if (!in.at_end()) outcome.evidence.fault_kinds = in.counts();
   detail::read_remark_evidence(in, outcome.evidence);
+  for (DistinctFailure& failure : outcome.failures) {
+    if (!in.at_end()) in.list([&] { failure.seeds.push_back(in.text()); });
+  }
   return out;
 }
 

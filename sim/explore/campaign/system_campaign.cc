@@ -117,7 +117,7 @@ void settle_systems(const std::vector<CampaignScenario>& scenarios, CampaignOutc
     if (range.size() > 1) settle_system(outcomes);
     note_storms(outcomes);
   }
-  for (ScenarioOutcome& each : outcome.scenarios) mark_repeated_tests(each);
+  for (ScenarioOutcome& each : outcome.scenarios) rank_command_failures(each);
 }
 
 void object_to_pass(ScenarioOutcome& outcome, const VerdictReason& reason) {

@@ -49,6 +49,10 @@ void add_variant(DistinctFailure::Variant added, DistinctFailure& failure) {
   failure.variants.push_back(std::move(added));
 }
 
+std::string seed_option_of(const RunSummary& run) {
+  return run.token.empty() ? std::to_string(run.seed()) : run.token;
+}
+
 bool excuses(Tally::Kind kind, VerdictRule rule) {
   if (kind == Tally::Kind::guessed) return rule != VerdictRule::limits;
   return kind == Tally::Kind::shrunk && row_of(rule).lack != RunLack::nothing;
@@ -153,7 +157,8 @@ Tally::Tally(const Scenario& scenario, Kind kind)
     : kind_(kind),
       input_{scenario.nodes.subject(), scenario.rules()},
       expect_(scenario.expect),
-      draws_settings_(scenario.tree.at_pointer("/swarm/config") != nullptr) {
+      draws_settings_(scenario.tree.at_pointer("/swarm/config") != nullptr),
+      is_lone_command_(is_lone_command(scenario)) {
   if (input_.subject == TestSubject::cluster) cluster_clients_ = scenario.nodes.clients();
   outcome_.name = scenario.name;
   outcome_.expects_violation = kind == Kind::search && expect_.verdict == Verdict::violation;
@@ -226,7 +231,10 @@ void Tally::add(RunSummary summary) {
     outcome_.nondeterministic.emplace_back(summary.seed(), summary.divergence);
   }
   if (!is_failure(summary)) return;
-  for (const Violation& violation : summary.violations) add_failure(violation, summary, 1);
+  for (const Violation& violation : summary.violations) {
+    DistinctFailure& failure = add_failure(violation, summary, 1);
+    if (is_lone_command_) failure.seeds.push_back(seed_option_of(summary));
+  }
   if (summary.verdict == Verdict::undecided) add_failure(label_of_undecided(summary), summary, 1);
   if (summary.verdict == Verdict::pass && missed_.runs++ == 0) missed_.seed = summary.seed();
 }
@@ -244,25 +252,36 @@ void Tally::add(const ScenarioOutcome& block) {
   for (const DistinctFailure& failure : block.failures) {
     uint64_t own = failure.count;
     for (const DistinctFailure::Variant& variant : failure.variants) own -= variant.count;
-    add_failure(failure.violation, failure.first, own);
+    std::vector<std::string>& seeds = add_failure(failure.violation, failure.first, own).seeds;
+    seeds.insert(seeds.end(), failure.seeds.begin(), failure.seeds.end());
+    if (is_lone_command_ && failure.seeds.empty() && !failure.is_undecided())
+      seeds.push_back(seed_option_of(failure.first));  // a report before engine 0.15
     for (const auto& each : failure.variants) add_failure(each.violation, each.first, each.count);
   }
 }
 
-void Tally::add_failure(const Violation& violation, const RunSummary& summary, uint64_t count) {
+DistinctFailure& Tally::add_failure(const Violation& violation, const RunSummary& summary,
+                                    uint64_t count) {
+  // A command's log may end in another way in each run. All later endings then count as one.
+  constexpr size_t kMostEndings = 30;
+  const uint64_t ending = is_lone_command_ ? ending_of_output(violation) : 0;
+  size_t other_endings = 0;
   for (DistinctFailure& known : outcome_.failures) {
-    if (known.violation.fingerprint == violation.fingerprint &&
-        known.first.verdict == summary.verdict) {
-      known.count += count;
-      if (summary.loss_context != known.first.loss_context)
-        add_variant({violation, summary, count}, known);
-      return;
-    }
+    if (known.violation.fingerprint != violation.fingerprint ||
+        known.first.verdict != summary.verdict ||
+        (known.ending != ending && other_endings++ < kMostEndings))
+      continue;
+    known.count += count;
+    if (summary.loss_context != known.first.loss_context)
+      add_variant({violation, summary, count}, known);
+    return known;
   }
   const bool expected = expect_.verdict == Verdict::violation &&
                         summary.verdict != Verdict::undecided &&
                         (expect_.violates.empty() || expect_.violates == violation.property);
   outcome_.failures.push_back({violation, summary, count, expected, ""});
+  outcome_.failures.back().ending = ending;
+  return outcome_.failures.back();
 }
 
 // A run counts only the probes that its configuration allows. A failure outranks a missed probe,

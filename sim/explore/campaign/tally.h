@@ -24,7 +24,8 @@ class Tally {
   bool is_failure(const RunSummary& summary) const;
 
  private:
-  void add_failure(const Violation& violation, const RunSummary& summary, uint64_t count);
+  DistinctFailure& add_failure(const Violation& violation, const RunSummary& summary,
+                               uint64_t count);
   void take_demands(const Scenario& scenario);
   void apply_campaign_rules();
   void check_reach();
@@ -34,7 +35,7 @@ class Tally {
   VerdictReason missed_{VerdictRule::expectation};  // the runs that pass, but should not
   Expectation expect_;
   std::vector<std::string> reach_;
-  bool draws_settings_;
+  bool draws_settings_, is_lone_command_;
   bool demands_written_faults_ = false, demands_named_kinds_ = false;
   bool demands_sampled_faults_ = false, loses_liveness_check_ = false;
   std::vector<uint32_t> demanded_checks_;  // the expectations among RuleInput::demanded_entries

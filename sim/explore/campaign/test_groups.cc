@@ -5,7 +5,6 @@
 #include <set>
 #include <utility>
 
-#include "sim/base/strings.h"
 #include "sim/scenario/lone_command.h"
 
 namespace ordain {
@@ -32,31 +31,37 @@ std::vector<TestsOfFailure> failures_by_fewest_tests(const ScenarioOutcome& outc
 
 }  // namespace
 
-void mark_repeated_tests(ScenarioOutcome& outcome) {
+void rank_command_failures(ScenarioOutcome& outcome) {
+  // Each saved run is repeated several times, and a log may end in another way in each run.
+  constexpr ptrdiff_t kMostFurtherFailures = 10;
+  std::vector<DistinctFailure>& failures = outcome.failures;
+  std::set<uint64_t> fingerprints;
+  for (DistinctFailure& failure : failures) {
+    failure.repeats_tests =
+        failure.ending != 0 && !fingerprints.insert(failure.violation.fingerprint).second;
+  }
   std::set<std::string> shown;
   for (const auto& [failure, tests] : failures_by_fewest_tests(outcome)) {
     const size_t known = shown.size();
     shown.insert(tests.begin(), tests.end());
-    if (shown.size() == known) outcome.failures[failure].is_duplicate = true;
+    failures[failure].repeats_tests |= shown.size() == known;
   }
+  const auto further = std::stable_partition(failures.begin(), failures.end(),
+                                             [](const auto& each) { return !each.repeats_tests; });
+  std::stable_sort(further, failures.end(),
+                   [](const auto& a, const auto& b) { return a.count > b.count; });
+  for (auto each = further; each != failures.end(); ++each)
+    each->is_duplicate = each - further >= kMostFurtherFailures;
 }
 
-uint64_t runs_of_repeated_tests(const ScenarioOutcome& outcome, const DistinctFailure& failure) {
-  const std::vector<TestsOfFailure> all = failures_by_fewest_tests(outcome);
-  uint64_t out = 0;
-  for (const TestsOfFailure& repeated : all) {
-    if (!outcome.failures[repeated.failure].is_duplicate) continue;
-    const auto common = [&](const TestsOfFailure& other) -> ptrdiff_t {
-      if (outcome.failures[other.failure].is_duplicate) return 0;
-      return std::count_if(other.tests.begin(), other.tests.end(),
-                           [&](const auto& test) { return is_listed(test, repeated.tests); });
-    };
-    const auto closest =
-        std::max_element(all.begin(), all.end(),
-                         [&](const auto& a, const auto& b) { return common(a) < common(b); });
-    if (outcome.failures[closest->failure].first.index() == failure.first.index())
-      out += outcome.failures[repeated.failure].count;
+std::vector<std::string> unsaved_seeds(const ScenarioOutcome& outcome) {
+  std::vector<std::string> out;
+  for (const DistinctFailure& failure : outcome.failures) {
+    if (failure.is_duplicate) out.insert(out.end(), failure.seeds.begin(), failure.seeds.end());
   }
+  std::sort(out.begin(), out.end(), [](const std::string& a, const std::string& b) {
+    return a.size() != b.size() ? a.size() < b.size() : a < b;  // by value, if both are numbers
+  });
   return out;
 }
 

@@ -1,7 +1,7 @@
-// Counts a lone command's failures by failing test.
+// Orders a lone command's failures, and counts them by failing test.
 //
-// Each set of failing tests is a distinct failure, so that a test that always fails hides no other.
-// A few flaky tests make many such sets, so only those that show a further test are saved.
+// Each set of failing tests is a distinct failure, and so is each ending of the output. The tests
+// are only a guess, so they decide no more than which failures come first.
 #pragma once
 
 #include <cstdint>
@@ -12,12 +12,12 @@
 
 namespace ordain {
 
-// Marks a failure as a duplicate if those with fewer tests, or earlier ones, have all its tests.
-void mark_repeated_tests(ScenarioOutcome& outcome);
+// Puts first the failures that show a further test, or another end of the command. The others
+// follow, the most frequent first. Those that exceed a limit are marked as duplicates.
+void rank_command_failures(ScenarioOutcome& outcome);
 
-// Returns the runs of the duplicates for which this failure stands: of those that are saved, it is
-// the first with the most tests in common.
-uint64_t runs_of_repeated_tests(const ScenarioOutcome& outcome, const DistinctFailure& failure);
+// Returns the values for --seed of the failing runs that have no saved failure.
+std::vector<std::string> unsaved_seeds(const ScenarioOutcome& outcome);
 
 struct TestGroup {
   std::string label;

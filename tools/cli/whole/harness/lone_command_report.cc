@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <set>
 #include <utility>
 
 #include "protocols/cluster/jobs/lone_command.h"
@@ -11,6 +12,7 @@
 #include "sim/core/socket_use.h"
 #include "sim/explore/campaign/test_groups.h"
 #include "sim/run/export/event_text.h"
+#include "sim/scenario/lone_command.h"
 #include "tools/cli/reports/command_report.h"
 #include "tools/cli/reports/failure_report.h"
 #include "tools/cli/reports/result_line.h"
@@ -101,6 +103,34 @@ std::string test_group_rows(const std::vector<TestGroup>& groups, const Palette&
     out += labelled(palette, out.empty() ? "tests" : "",
                     label + ": " + count(runs, "run") + ", seed " + std::to_string(seed));
   }
+  return out;
+}
+
+// Joins consecutive seeds as --seeds takes them: "2, 5..9".
+std::string seed_list(const std::vector<std::string>& seeds) {
+  std::vector<std::string> ranges;
+  for (size_t first = 0, last = 0; first < seeds.size(); first = ++last) {
+    const std::optional<uint64_t> number = parse_u64(seeds[first]);
+    while (number && last + 1 < seeds.size() &&
+           parse_u64(seeds[last + 1]) == *number + (last + 1 - first))
+      ++last;
+    ranges.push_back(seeds[first] + (last > first ? ".." + seeds[last] : ""));
+  }
+  return join(ranges, ", ");
+}
+
+// Of a failure whose tests the report has shown already, it quotes only a few lines that are new.
+std::string with_new_lines_only(const Violation& violation, const std::set<std::string>& shown) {
+  constexpr size_t kMostNewLines = 8;
+  std::map<size_t, std::string> lines;  // by their place
+  for (const auto& [words, line] : quoted_output_of(violation)) {
+    if (!shown.contains(words)) lines[violation.reason.rfind('\n' + line)] = line;
+  }
+  std::string out = violation.reason.substr(0, violation.reason.find('\n'));
+  if (lines.empty()) return out + "\nIts output has another combination of the lines above.";
+  out += "\nIts output differs from those above in lines such as:";
+  while (lines.size() > kMostNewLines) lines.erase(lines.begin());
+  for (const auto& [place, line] : lines) out += '\n' + line;
   return out;
 }
 
@@ -270,22 +300,36 @@ std::string LoneCommandReport::of_campaign(const FuzzReport& report, const std::
   const ScenarioOutcome& outcome = report.outcome.scenarios.front();
   const std::string faults = faults_of_command(report.scenarios.front().scenario);
   std::string out = result_line(report.conclusion, palette_);
-  const std::vector<TestGroup> groups = test_groups(outcome);
-  if (fails_always(outcome) && (groups.empty() || groups.back().runs == outcome.runs)) {
+  const auto is_in_all_runs = [&](const auto& failure) { return failure.count == outcome.runs; };
+  if (fails_always(outcome) &&
+      std::all_of(outcome.failures.begin(), outcome.failures.end(), is_in_all_runs)) {
     out += wrapped(palette_,
                    std::string("Every run failed, so this is no flaky test. Check that the command "
                                "passes ") +
                        (faults.empty() ? "outside Ordain." : "without --faults."));
   }
   const std::vector<const SavedFailure*> failures = primary_failures(report);
-  for (const SavedFailure* saved : failures) {
-    out += "\n" + failure_text(*saved, saved->failure.seed_command, report.failures.size() == 1);
-    if (failures.size() == 1) continue;
-    out += labelled(palette_, saved->failure.is_undecided() ? "undecided" : "failed",
-                    count(saved->failure.count, "run") + " in this way");
+  std::set<std::string> shown;
+  for (const SavedFailure* each : failures) {
+    SavedFailure saved = *each;
+    DistinctFailure& failure = saved.failure;
+    if (failure.repeats_tests)
+      failure.violation.reason = with_new_lines_only(failure.violation, shown);
+    for (const auto& [words, line] : quoted_output_of(each->failure.violation)) shown.insert(words);
+    out += "\n" + failure_text(saved, failure.seed_command, report.failures.size() == 1);
+    if (failures.size() > 1) {
+      out += labelled(palette_, failure.is_undecided() ? "undecided" : "failed",
+                      count(failure.count, "run") + " in this way");
+    }
+    if (failure.seeds.size() > 1) out += labelled(palette_, "seeds", seed_list(failure.seeds));
   }
   if (!failures.empty()) out += "\n";
-  if (outcome.failures.size() > 1) out += test_group_rows(groups, palette_);
+  if (const std::vector<std::string> seeds = unsaved_seeds(outcome); !seeds.empty()) {
+    out += labelled(palette_, "not saved",
+                    count(seeds.size(), "run") +
+                        " failed in further ways; repeat one with --seed: " + seed_list(seeds));
+  }
+  if (outcome.failures.size() > 1) out += test_group_rows(test_groups(outcome), palette_);
   for (const auto& [seed, what] : outcome.nondeterministic)
     out += labelled(palette_, "differs", "seed " + std::to_string(seed) + ", " + what);
   if (!outcome.nondeterministic.empty() && !job_.command.repros.folder.empty()) {
