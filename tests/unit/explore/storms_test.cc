@@ -24,10 +24,10 @@ TEST(Storms, ThreeExcludeOnlyTheLaterBlocksOfTheirSystemsSwarms) {
        {ScenarioRole::main, ScenarioRole::further_swarm, ScenarioRole::mutant_scenario})
     storms.add_scenario({0, 3}, role);
   storms.add_scenario({3, 4}, ScenarioRole::main);
-  storms.add(0, 0, with_failures(2, storm_run()));
-  storms.add(1, 0, with_failures(9, RunSummary{}));
+  storms.add(0, 0, storms_in(with_failures(2, storm_run())));
+  storms.add(1, 0, storms_in(with_failures(9, RunSummary{})));
   EXPECT_FALSE(storms.excludes(0, 5));
-  storms.add(1, 4, with_failures(1, storm_run()));
+  storms.add(1, 4, storms_in(with_failures(1, storm_run())));
   EXPECT_TRUE(storms.excludes(0, 5));
   EXPECT_FALSE(storms.excludes(0, 4));
   EXPECT_FALSE(storms.excludes(1, 4));
