@@ -49,6 +49,7 @@ struct ServerLayout {
   std::vector<LogPattern> patterns{};
   std::vector<std::string> procfile_command{};  // only for replicas_by_name.h
   bool is_job = false;
+  std::string shown_ready_log{};  // for reports, without secrets
 };
 
 // A command on the set-up host: a server's readiness check, or one of the file's "setup".

@@ -135,7 +135,7 @@ void Server::on(const Overdue& overdue, NodeId /*from*/, Ctx& ctx) {
     throw failure(overdue.command + "\nThe server is still running", "command");
   }
   if (!layout.ready_log.empty() && !has_logged_) {
-    throw failure("no log line contains " + to_json(shortened(layout.ready_log, 100)), "log");
+    throw failure("no log line contains " + to_json(shortened(layout.shown_ready_log, 100)), "log");
   }
   throw failure(
       "TCP port " + std::to_string(layout.ready_port) +
@@ -169,8 +169,9 @@ void Server::on_timer(Timer timer, uint64_t key, Ctx& ctx) {
 void Server::warn_if_not_ready(Ctx& ctx) const {
   if (has_logged_) return;
   ctx.remark(Remark::warning,
-             "the server has not logged " + to_json(shortened(own_layout(ctx).ready_log, 40)) +
-                 " in the " + format_duration(ctx.config().recovery) +
+             "the server has not logged " +
+                 to_json(shortened(own_layout(ctx).shown_ready_log, 40)) + " in the " +
+                 format_duration(ctx.config().recovery) +
                  R"( since its restart, and may hang; add a "port" to "ready" to check restarts)");
 }
 

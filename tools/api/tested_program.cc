@@ -14,6 +14,7 @@
 #include "sim/platform/platform.h"
 #include "sim/run/engine_version.h"
 #include "tools/files/program_files.h"
+#include "tools/files/saved_hashes.h"
 #include "tools/files/warnings.h"
 #include "tools/process/file_hash.h"
 
@@ -99,17 +100,27 @@ std::string present_path(const std::string& saved, const NameMap& moves) {
   return saved;
 }
 
-std::set<std::string> changed_names(const ProgramHashes& saved, const NameMap& now) {
+std::set<std::string> changed_names(const ProgramHashes& as_saved, const ProgramHashes& as_read,
+                                    const ProgramSelection& selection) {
+  ProgramHashes saved;
+  NameMap now;
+  for (const auto& [name, hash] : as_saved)
+    saved.emplace(path_from_saved(name, selection.project), hash);
+  for (const auto& [name, hash] : as_read)
+    now.emplace(path_from_saved(name, selection.project), hash);
   const NameMap moves = moved_paths(saved, now);
   std::set<std::string> out, compared;
   for (const auto& [old_name, hash] : saved) {
     const std::string name = now.contains(old_name) ? old_name : present_path(old_name, moves);
     // The start does not show the files that only some runs read.
-    if (hash != (now.contains(name) ? now.at(name) : hash_of_file(name))) out.insert(name);
+    const std::string present = now.contains(name) ? now.at(name) : saved_hash_of_file(name);
+    if (compare_hashes(name, hash, present, selection) == HashMatch::changed) out.insert(name);
     compared.insert(name);
   }
+  // The settings' hashes cover the names of the variables, for which older engines had no entries.
   for (const auto& entry : now) {
-    if (!compared.contains(entry.first)) out.insert(entry.first);
+    if (!compared.contains(entry.first) && !entry.first.starts_with(kSavedVariable))
+      out.insert(entry.first);
   }
   return out;
 }
@@ -126,6 +137,7 @@ TestedProgram::TestedProgram(const Registry& registry,
     if (launcher == nullptr) {
       hashes_.emplace(kOwnCode, hash_of_own_code());
     } else {
+      selection_ = launcher->selection();
       hashes_.merge(hashes_after_start(prepare(registry, each.scenario, options.first_seed),
                                        *launcher, options.workers, control));
     }
@@ -135,7 +147,7 @@ TestedProgram::TestedProgram(const Registry& registry,
 
 bool TestedProgram::is_upgraded_since(const ProgramHashes& saved, const std::string& engine) const {
   return !is_bundled_ && engine != kEngineVersion && !saved.empty() &&
-         changed_names(saved, {hashes_.begin(), hashes_.end()}) == std::set{std::string(kOwnCode)};
+         changed_names(saved, hashes_, selection_) == std::set{std::string(kOwnCode)};
 }
 
 void TestedProgram::require_same(const std::string& file, const ProgramHashes& saved,
@@ -153,7 +165,7 @@ void TestedProgram::require_same(const std::string& file, const ProgramHashes& s
     throw InputError(file, Problem{"", "these runs tested a program, which may have changed", "",
                                    "name it with --bin or --cluster"});
   }
-  const std::set<std::string> changed = changed_names(saved, {hashes_.begin(), hashes_.end()});
+  const std::set<std::string> changed = changed_names(saved, hashes_, selection_);
   if (changed.empty()) return;
   // A campaign over the bundled protocols continues after an upgrade, and on other platforms.
   if (is_bundled_) return report_warning(file + ": it has runs from another build of Ordain");

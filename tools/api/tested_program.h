@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/core/program.h"
 #include "sim/explore/campaign/campaign.h"
 
 namespace ordain::api {
@@ -29,6 +30,7 @@ class TestedProgram {
 
  private:
   ProgramHashes hashes_;
+  ProgramSelection selection_;
   bool is_bundled_ = false;
 };
 

@@ -9,6 +9,7 @@
 #include "tools/api/requests.h"
 #include "tools/api/system_scenarios.h"
 #include "tools/cli/scenario_files.h"
+#include "tools/files/typed_command.h"
 #include "tools/process/interrupt.h"
 
 namespace ordain::cli {
@@ -84,7 +85,9 @@ void Job::bind(const SavedRuns& saved) {
   survive_failed_writes();
   cluster = bind_programs(program, registry, saved);
   for (const Protocol& protocol : registry.protocols()) {
-    if (protocol.launcher != nullptr) protocol.launcher->named_by = program.typed();
+    if (protocol.launcher == nullptr) continue;
+    protocol.launcher->named_by = program.typed();
+    set_public_variables(protocol.launcher->selection().variables);
   }
 }
 

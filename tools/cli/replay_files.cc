@@ -32,6 +32,12 @@ std::vector<std::string> report_changed_files(const Job& job, const api::ReplayO
         {{"read now, but not when the run was saved: " + some_of(files.added), {}, true}});
     files.changed.insert(files.changed.end(), files.added.begin(), files.added.end());
   }
+  if (!expected && !files.unknown.empty() && differs) {
+    job.printer.warn({{"saved with another user's or machine's key, so these may have changed: " +
+                           some_of(files.unknown),
+                       {},
+                       true}});
+  }
   return files.changed;
 }
 

@@ -395,8 +395,10 @@ ReplayJob::ReplayJob(ReplayCommand& parsed, Printer& to) : JobOf(parsed, to) {
   if (repros_.size() != 1) return;
   path = repros_.front();
   if (command.debug.node.empty()) programs::restarts_are_cold = true;
-  bind({command.expect_pass ? "" : path});
+  bind({.repro = path, .checks_fix = command.expect_pass});
   prepared_ = api::prepare(registry, load(command.scenario));
+  if (!command.expect_pass && !command.lenient)
+    require_same_variables(registry, prepared_->scenario);
 }
 
 Report ReplayJob::execute() {

@@ -4,8 +4,28 @@
 
 #include "sim/core/program.h"
 #include "tools/files/typed_command.h"
+#include "tools/files/variables.h"
 
 namespace ordain {
+namespace {
+
+// The values of --bin and --arg are the words of one command.
+ArgumentList without_values_in_command(ArgumentList arguments) {
+  std::vector<std::string*> places;
+  for (const std::string_view option : {"--bin", "--arg"}) {
+    for (Argument& each : arguments) {
+      if (each.option == option && each.value) places.push_back(&*each.value);
+    }
+  }
+  std::vector<std::string> words;
+  words.reserve(places.size());
+  for (const std::string* place : places) words.push_back(*place);
+  words = without_values(std::move(words));
+  for (size_t i = 0; i < words.size(); ++i) *places[i] = words[i];
+  return arguments;
+}
+
+}  // namespace
 
 CommandLine CommandLine::with(std::string option, std::optional<std::string> value) const {
   return with_all({{std::move(option), std::move(value)}});
@@ -43,7 +63,7 @@ std::string CommandLine::text(LoneCommand style) const {
       style == LoneCommand::last && std::ranges::count(arguments, "--bin", &Argument::option) == 0;
   std::string out = command_of(subcommand), last;
   out.pop_back();
-  for (const Argument& each : arguments) {
+  for (const Argument& each : without_values_in_command(arguments)) {
     if (is_last && each.option == "--arg") {
       last += " " + shell_quoted(*each.value);
     } else {
@@ -67,8 +87,8 @@ CommandLine suggested_command(const Registry& registry, const std::string& subco
 std::string shell_text(const ArgumentList& arguments) {
   std::string out;
   for (const auto& [option, value, is_attached] : arguments) {
-    if (option == "--env" && value) {
-      out += " " + env_option(*value);
+    if ((option == "--env" || option == "--var") && value) {
+      out += " " + variable_option(option, *value);
     } else if (is_attached && option != "--arg") {
       out += " " + shell_quoted(option + "=" + *value);
     } else {

@@ -34,7 +34,7 @@ struct CommandLine {
   CommandLine changed(const CommandChange& change) const;
 
   std::vector<std::string> words() const;
-  // Returns the command as a shell reads it back.
+  // Returns the command as a shell reads it back, without the values of variables (variables.h).
   std::string text(LoneCommand style = LoneCommand::as_options) const;
 };
 

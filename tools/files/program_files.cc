@@ -10,6 +10,7 @@
 #include "sim/run/engine_version.h"
 #include "sim/scenario/repro.h"
 #include "tools/files/path_claims.h"
+#include "tools/files/saved_hashes.h"
 #include "tools/files/warnings.h"
 #include "tools/process/lies_in.h"
 
@@ -29,6 +30,23 @@ void record_texts(Value& tree, const char* key, const TextsByName& texts) {
   Value object = Value::object();
   for (const auto& [name, text] : texts) object.set(name, Value::string(text));
   tree.find("repro")->set(key, std::move(object));
+}
+
+// Both return hashes by the paths on this host.
+TextsByName files_read_now(ProgramLauncher& launcher) {
+  const std::string project = launcher.selection().project;
+  TextsByName out;
+  for (const auto& [path, hash] : launcher.files_read()) out[path_from_saved(path, project)] = hash;
+  return out;
+}
+
+TextsByName files_of_repro(const Scenario& repro, ProgramLauncher& launcher) {
+  const std::string project = launcher.selection().project;
+  const Value* saved = repro.tree.at_pointer("/repro/files");
+  TextsByName out;
+  for (size_t i = 0; saved != nullptr && i < saved->keys.size(); ++i)
+    out[path_from_saved(saved->keys[i].name, project)] = saved->items[i].text;
+  return out;
 }
 
 // Returns "NAME=SAVED (now VALUE)" for each saved entry that differs.
@@ -56,10 +74,8 @@ bool is_system_file(const std::string& path) {
 }
 
 // One user may have installed a package that the other has fetched.
-bool has_moved_system_file(const Scenario& repro, const TextsByName& now) {
-  const Value* saved = repro.tree.at_pointer("/repro/files");
-  for (size_t i = 0; saved != nullptr && i < saved->keys.size(); ++i) {
-    const std::string& old = saved->keys[i].name;
+bool has_moved_system_file(const TextsByName& saved, const TextsByName& now) {
+  for (const auto& [old, old_hash] : saved) {
     if (now.contains(old)) continue;
     for (const auto& [path, hash] : now) {
       if (old.ends_with(path) && is_system_file(path)) return true;
@@ -70,13 +86,13 @@ bool has_moved_system_file(const Scenario& repro, const TextsByName& now) {
 }
 
 // A recorded file may have moved with its project, and then keeps its name and contents.
-std::vector<std::string> added_files(const Value& saved, const TextsByName& now,
+std::vector<std::string> added_files(const TextsByName& saved, const TextsByName& now,
                                      const std::vector<std::string>& changed) {
   std::set<std::string> paths(changed.begin(), changed.end());
   std::set<std::pair<std::string_view, std::string_view>> contents;
-  for (size_t i = 0; i < saved.keys.size(); ++i) {
-    paths.insert(saved.keys[i].name);
-    contents.emplace(last_component(saved.keys[i].name), saved.items[i].text);
+  for (const auto& [path, hash] : saved) {
+    paths.insert(path);
+    contents.emplace(last_component(path), hash);
   }
   std::vector<std::string> out;
   for (const auto& [path, hash] : now) {
@@ -134,21 +150,22 @@ void record_program_files(Value& tree, ProgramLauncher& launcher) {
   const ProgramSelection selection = launcher.selection();
   if (!selection.versions.empty()) record_texts(tree, "versions", selection.versions);
   if (!selection.variables.empty()) record_texts(tree, "variables", selection.variables);
+  if (!selection.folder.empty()) tree.find("repro")->set("folder", Value::string(selection.folder));
   record_texts(tree, "files", launcher.files_read());
 }
 
 ChangedFiles changed_program_files(const Scenario& repro, ProgramLauncher& launcher) {
-  const Value* saved = repro.tree.at_pointer("/repro/files");
-  if (saved == nullptr) return {};
-  const std::map<std::string, std::string> now = launcher.files_read();
+  if (repro.tree.at_pointer("/repro/files") == nullptr) return {};
+  const TextsByName saved = files_of_repro(repro, launcher), now = files_read_now(launcher);
+  const ProgramSelection selection = launcher.selection();
   std::set<std::string> hashes_now, hashes_saved;
   for (const auto& [path, hash] : now) hashes_now.insert(hash);
-  for (const Value& hash : saved->items) hashes_saved.insert(hash.text);
+  for (const auto& [path, hash] : saved) hashes_saved.insert(hash);
   ChangedFiles out;
-  for (size_t i = 0; i < saved->keys.size(); ++i) {
-    const std::string &path = saved->keys[i].name, &hash = saved->items[i].text;
+  for (const auto& entry : saved) {
+    const std::string &path = entry.first, &hash = entry.second;
     auto same = now.find(path);
-    if (same != now.end() ? same->second == hash : hashes_now.contains(hash)) continue;
+    if (same == now.end() && hashes_now.contains(hash)) continue;
     if (same == now.end()) {
       same = std::find_if(now.begin(), now.end(), [&](const auto& file) {
         return last_component(file.first) == last_component(path) &&
@@ -157,18 +174,35 @@ ChangedFiles changed_program_files(const Scenario& repro, ProgramLauncher& launc
     }
     if (same == now.end()) {
       out.unread.push_back(path);
-    } else {
-      out.changed.push_back(same->first);
+    } else if (const HashMatch match = compare_hashes(path, hash, same->second, selection);
+               match != HashMatch::same) {
+      (match == HashMatch::changed ? out.changed : out.unknown).push_back(same->first);
     }
   }
-  out.added = added_files(*saved, now, out.changed);
+  out.added = added_files(saved, now, out.changed);
+  for (const std::string& path : out.unknown) std::erase(out.added, path);
   return out;
+}
+
+void require_same_variables(const Registry& registry, const Scenario& repro) {
+  ProgramLauncher* launcher = launcher_of(registry, repro.protocol);
+  if (launcher == nullptr) return;
+  const ChangedFiles files = changed_program_files(repro, *launcher);
+  const auto refuse = [&](const std::vector<std::string>& names, const char* difference) {
+    for (const std::string& name : names) {
+      if (!name.starts_with(kSavedVariable)) continue;
+      throw InputError(repro.source, Problem{"", shortened(name, 100) + difference, "",
+                                             "set it as in the test, or replay with --lenient"});
+    }
+  };
+  refuse(files.unread, " was set when this run was saved, but is missing now");
+  refuse(files.changed, " had another value when this run was saved");
 }
 
 std::vector<std::string> added_folders(const Scenario& repro, ProgramLauncher& launcher) {
   namespace fs = std::filesystem;
   const std::vector<std::string> added = changed_program_files(repro, launcher).added;
-  TextsByName recorded = launcher.files_read();
+  TextsByName recorded = files_read_now(launcher);
   for (const std::string& path : added) recorded.erase(path);
   std::set<fs::path> old_folders{"/"};
   const auto add_folders = [&](fs::path folder) {
@@ -195,8 +229,9 @@ bool only_system_files_changed(const Scenario& repro, ProgramLauncher& launcher)
         lies_in_any(path, now.package_folders) || path.find("/ordain/packages/") != path.npos;
     return is_system_file(path) || (same_versions && is_fetched);
   };
-  const auto [changed, unread, added] = changed_program_files(repro, launcher);
-  return (!changed.empty() || has_moved_system_file(repro, launcher.files_read())) &&
+  const auto [changed, unread, added, unknown] = changed_program_files(repro, launcher);
+  return (!changed.empty() ||
+          has_moved_system_file(files_of_repro(repro, launcher), files_read_now(launcher))) &&
          std::all_of(changed.begin(), changed.end(), is_provided) &&
          std::all_of(unread.begin(), unread.end(), is_provided);
 }

@@ -26,18 +26,22 @@ void record_processor(Value& tree);
 // Returns the processor that ran a repro's program, or "" if it is this one or there is no program.
 std::string other_processor(const Registry& registry, const Scenario& repro);
 
-// Sets "processor", "versions", "variables" and "files" in the tree's `repro` object. The files are
-// complete once the program has run in this process.
+// Sets "processor", "versions", "variables", "folder" and "files" in the tree's `repro` object. The
+// files are complete once the program has run in this process.
 void record_program_files(Value& tree, ProgramLauncher& launcher);
 
 struct ChangedFiles {
   std::vector<std::string> changed;  // read with other contents, by their present paths
   std::vector<std::string> unread;   // recorded, but not read now
   std::vector<std::string> added;    // read now, but neither recorded nor part of the system
+  std::vector<std::string> unknown;  // secrets whose hashes have another key
 };
 
 // Compares a repro with what its replay has read. A file that has only moved is unchanged.
 ChangedFiles changed_program_files(const Scenario& repro, ProgramLauncher& launcher);
+
+// Throws InputError if a variable whose value the repro withholds is missing, or has another value.
+void require_same_variables(const Registry& registry, const Scenario& repro);
 
 // Returns the outermost folder around each added file that the saved run may have lacked too, or
 // else that file. Such a folder holds neither a recorded file nor the working directory.

@@ -24,10 +24,12 @@ SavedProgram program_of_repro(const std::string& path) {
   };
   const Value* engine = tree.find("fault_semantics");
   if (engine == nullptr) engine = tree.at_pointer("/repro/engine");
+  const Value* folder = tree.at_pointer("/repro/folder");
   return {.is_repro = true,
           .files = texts_at("/repro/files"),
           .versions = texts_at("/repro/versions"),
-          .rules = engine != nullptr ? EngineRules::of_engine(engine->text) : EngineRules{}};
+          .rules = engine != nullptr ? EngineRules::of_engine(engine->text) : EngineRules{},
+          .folder = folder != nullptr ? folder->text : ""};
 }
 
 SavedProgram program_of_campaign(const std::string& path) {
@@ -48,9 +50,7 @@ SavedProgram program_of_campaign(const std::string& path) {
   return {.files = {hashes.begin(), hashes.end()}, .rules = EngineRules::of_engine(engine)};
 }
 
-}  // namespace
-
-SavedProgram read_saved_program(const SavedRuns& runs) {
+SavedProgram program_of_runs(const SavedRuns& runs) {
   try {
     SavedProgram out = runs.repro.empty() ? SavedProgram{} : program_of_repro(runs.repro);
     for (const std::string& path : runs.campaigns) {
@@ -65,6 +65,22 @@ SavedProgram read_saved_program(const SavedRuns& runs) {
   } catch (const std::out_of_range&) {
     return {};
   }
+}
+
+}  // namespace
+
+SavedProgram read_saved_program(const SavedRuns& runs) {
+  constexpr size_t kLongestFolder = 2048;  // half of PATH_MAX
+  SavedProgram out = program_of_runs(runs);
+  const std::filesystem::path folder = out.folder;
+  const bool is_plain = folder.is_absolute() && folder.has_filename() &&
+                        folder.lexically_normal().string() == out.folder &&
+                        out.folder.find('\0') == std::string::npos;
+  if (!folder.empty() && (!is_plain || out.folder.size() > kLongestFolder)) {
+    throw InputError(runs.repro, Problem{"/repro/folder", "this is no plain, absolute path", "",
+                                         "correct or remove this key"});
+  }
+  return runs.checks_fix ? SavedProgram{.folder = out.folder} : out;
 }
 
 }  // namespace ordain

@@ -16,6 +16,7 @@ struct SavedProgram {
   std::map<std::string, std::string> versions{};  // by package
   std::string shard_group{};
   EngineRules rules{};
+  std::string folder{};  // as in ProgramSelection
 
   // A saved run keeps arguments that a new test refuses.
   bool exists() const { return is_repro || rules.are_old(); }
@@ -26,9 +27,11 @@ struct SavedRuns {
   std::string repro{};
   std::vector<std::string> campaigns{};  // resume files and shard reports, which need not exist
   std::string shard_group{};  // of the shard that this command runs; see shard_group_of()
+  bool checks_fix = false;    // the repro selects only its folder, and no earlier program
 };
 
-// The result is empty if a file is damaged. The code that loads the file reports that.
+// The result is empty if a file is damaged. The code that loads the file reports that. Throws
+// InputError for an invalid folder.
 SavedProgram read_saved_program(const SavedRuns& runs);
 
 }  // namespace ordain

@@ -2,6 +2,7 @@
 
 #include <string_view>
 
+#include "sim/base/strings.h"
 #include "sim/base/utf8.h"
 #include "tools/files/command_line.h"
 
@@ -13,9 +14,9 @@ std::string& program_name() {
   return name;
 }
 
-std::string& program_option_words() {
-  static std::string words;
-  return words;
+std::map<std::string, std::string>& public_variables() {
+  static std::map<std::string, std::string> values;
+  return values;
 }
 
 // Returns `text` as a format of printf(1), or "" if it has only printable characters.
@@ -43,17 +44,20 @@ std::string printf_format(std::string_view text) {
 
 void set_program_name(const std::string& name) { program_name() = shell_word(name); }
 
-void set_program_options(const std::string& words) { program_option_words() = words; }
-
-std::string command_of(const std::string& verb) {
-  const bool runs =
-      verb == "test" || verb == "run" || verb == "replay" || verb == "shrink" || verb == "fuzz";
-  return program_name() + " " + (verb.empty() ? "" : verb + " ") +
-         (runs ? program_option_words() : "");
+void set_public_variables(const std::map<std::string, std::string>& values) {
+  public_variables() = values;
 }
 
-std::string env_option(const std::string& variable) {
-  return "--env " + shell_quoted(variable.substr(0, variable.find('=')));
+std::string command_of(const std::string& verb) {
+  return program_name() + " " + (verb.empty() ? "" : verb + " ");
+}
+
+std::string variable_option(const std::string& option, const std::string& variable) {
+  const auto [name, value] = NameAndValue(variable);
+  const auto known = public_variables().find(name);
+  const bool is_public =
+      option == "--var" && known != public_variables().end() && known->second == value;
+  return option + " " + shell_quoted(is_public ? variable : name);
 }
 
 std::string input_option_words(const std::vector<std::string>& inputs) {

@@ -2,20 +2,21 @@
 // project's own program.
 #pragma once
 
+#include <map>
 #include <string>
 #include <vector>
 
 namespace ordain {
 
 void set_program_name(const std::string& name);
-// Sets the options that name the user's program, "--bin ./node ", for the commands that run it.
-void set_program_options(const std::string& words);
+// Sets the values of --var that are no secrets, once the cluster file has been read.
+void set_public_variables(const std::map<std::string, std::string>& values);
 
 // "ordain replay "; of no verb "ordain ".
 std::string command_of(const std::string& verb);
 
-// Returns "--env NAME" for NAME=VALUE. The value may be a secret, so no report has it.
-std::string env_option(const std::string& variable);
+// Returns "--env NAME" or "--var NAME" for NAME=VALUE. It keeps only a public value (variables.h).
+std::string variable_option(const std::string& option, const std::string& variable);
 
 // Returns " --input NAME=PATH" for each input.
 std::string input_option_words(const std::vector<std::string>& inputs);

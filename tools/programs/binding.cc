@@ -1,39 +1,18 @@
 #include "tools/programs/binding.h"
 
-#include <algorithm>
-#include <cctype>
-#include <cstdlib>
+#include <functional>
 
 #include "protocols/maelstrom/registration.h"
 #include "sim/base/error.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "tools/files/typed_command.h"
+#include "tools/files/variables.h"
 #include "tools/programs/executable.h"
 #include "tools/programs/launcher.h"
 
 namespace ordain::programs {
 namespace {
-
-// The text after a mistyped separator may be a secret.
-std::string without_value(const std::string& variable) {
-  const auto separator = std::find_if(variable.begin(), variable.end(), [](unsigned char each) {
-    return std::isalnum(each) == 0 && each != '_';
-  });
-  return std::string(variable.begin(), separator) + (separator == variable.end() ? "" : "...");
-}
-
-std::string assignment_of(const std::string& variable) {
-  const size_t equals = variable.find('=');
-  if (equals != std::string::npos && equals > 0) return variable;
-  if (const char* value = std::getenv(variable.c_str())) return variable + "=" + value;
-  throw InputError(
-      "--env",
-      Problem{"",
-              "\"" + without_value(variable) + (equals == 0 ? "\" has no name" : "\" has no value"),
-              "NAME=VALUE, or the name of a variable that is set",
-              "printed commands omit the values, so add the value or export the variable"});
-}
 
 // Word processors and web pages replace hyphens with dashes, which turns a flag into an argument.
 void refuse_dashes(const std::string& argument) {
@@ -47,16 +26,23 @@ void refuse_dashes(const std::string& argument) {
   }
 }
 
-// The values of --env may be secrets, so the script takes them from its own environment.
+// The values of variables may be secrets, so the script takes them from its own environment.
 std::string start_script_of(const ProgramCommand& command,
                             const std::map<std::string, std::string>& nodes) {
   std::vector<std::string> names, words;
   names.reserve(nodes.size());
   for (const auto& node : nodes) names.push_back(to_json(node.first));
-  for (const std::string& word : absolute_arguments(command)) words.push_back(shell_quoted(word));
+  const std::vector<std::string> arguments = absolute_arguments(command);
+  const std::vector<std::string> variables = assignments_in(arguments);
+  for (const std::string& word : arguments) {
+    const std::string name = NameAndValue(word).name;
+    words.push_back(is_listed(word, variables)
+                        ? shell_quoted(name + '=') + script_reference("--env", name)
+                        : shell_quoted(word));
+  }
   return R"script(#!/usr/bin/env bash
 # Starts one node without Ordain, on a copy of the data that a crash has left. The node gets its
-# init message, and then the lines of standard input. Export the variables of --env first.
+# init message, and then the lines of standard input. Export the test's variables first.
 #
 #   [CRASH=crash-1.tar] bash start.sh [NODE]
 set -euo pipefail
@@ -78,8 +64,12 @@ init='{"type":"init","msg_id":0,"node_id":"'$node'","node_ids":[)script" +
 
 ProgramCommand program_command(const std::string& bin, const std::vector<std::string>& arguments,
                                const std::vector<std::string>& variables) {
-  ProgramCommand command{bin, arguments, {}};
-  for (const std::string& each : variables) command.environment.push_back(assignment_of(each));
+  std::vector<std::string> words = arguments;
+  words.insert(words.begin(), bin);
+  words = with_exported_values(std::move(words));
+  ProgramCommand command{bin, {words.begin() + 1, words.end()}, {}};
+  for (const std::string& each : variables)
+    command.environment.push_back(assignment_of("--env", each));
   return command;
 }
 

@@ -13,10 +13,13 @@
 #include "sim/base/error.h"
 #include "sim/base/hash.h"
 #include "sim/base/quirks/runner.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/core/scratch_copy.h"
 #include "sim/explore/repeated_runs.h"
 #include "tools/files/program_files.h"
+#include "tools/files/saved_hashes.h"
+#include "tools/files/variables.h"
 #include "tools/files/warnings.h"
 #include "tools/process/interrupt.h"
 #include "tools/process/temporary_folder.h"
@@ -150,16 +153,30 @@ std::map<std::string, std::string> hashes_of_settings(const std::vector<std::str
   return out;
 }
 
+std::map<std::string, std::string> hashes_of_command(const std::vector<std::string>& arguments,
+                                                     const std::vector<std::string>& environment) {
+  std::vector<std::string> names;
+  names.reserve(environment.size());
+  for (const std::string& each : environment) names.push_back(NameAndValue(each).name + '=');
+  std::map<std::string, std::string> out = hashes_of_settings(without_values(arguments), names);
+  add_variable_hashes(out, environment);
+  add_variable_hashes(out, assignments_in(arguments));
+  return out;
+}
+
 class ProcessLauncher final : public ProgramLauncher {
  public:
   ProcessLauncher(std::shared_ptr<const NodeFolders> folders, runner::Command command,
-                  std::map<std::string, std::string> hashes, CommandOfNode command_of_node = {},
-                  ProgramSelection selection = {})
+                  const std::map<std::string, std::string>& hashes, CommandOfNode command_of_node,
+                  ProgramSelection selection)
       : folders_(std::move(folders)),
         command_(std::move(command)),
         command_of_node_(std::move(command_of_node)),
-        selection_(std::move(selection)),
-        hashes_(std::move(hashes)) {}
+        selection_(std::move(selection)) {
+    std::error_code ignored;
+    if (selection_.project.empty()) selection_.project = std::filesystem::current_path(ignored);
+    for (const auto& [name, hash] : hashes) add_hash(name, hash);
+  }
   ProcessLauncher(const ProcessLauncher&) = delete;
   ProcessLauncher& operator=(const ProcessLauncher&) = delete;
   ~ProcessLauncher() override { discard_models(folders_); }
@@ -198,8 +215,8 @@ class ProcessLauncher final : public ProgramLauncher {
     paths.erase("/etc/ld.so.cache");  // it changes with every installed library
     runner::run_as(command_.isolation.user, [&] {
       for (const std::string& path : paths) {
-        if (hashes_.contains(path) || runner::is_hidden(command_.isolation, path)) continue;
-        hashes_[path] = hash_of_file(path);
+        if (hashed_.contains(path) || runner::is_hidden(command_.isolation, path)) continue;
+        add_hash(path, saved_hash_of_file(path));
       }
     });
     return hashes_;
@@ -212,6 +229,11 @@ class ProcessLauncher final : public ProgramLauncher {
   }
 
  private:
+  void add_hash(const std::string& name, const std::string& hash) {
+    hashed_.insert(name);
+    hashes_[saved_path(name, selection_.project)] = hash;
+  }
+
   bool is_followed(const ProgramStart& how) const {
     if (how.variant == cluster::kWithGuestsVariant) {
       for (const runner::GuestCommand& guest : command_for(how).guests) {
@@ -263,7 +285,8 @@ class ProcessLauncher final : public ProgramLauncher {
   ProgramSelection selection_;
   std::filesystem::file_time_type created_ = std::filesystem::file_time_type::clock::now();
   std::mutex mutex_;
-  std::map<std::string, std::string> hashes_;
+  std::set<std::string> hashed_;               // the paths on this host
+  std::map<std::string, std::string> hashes_;  // by the saved paths
 };
 
 }  // namespace
@@ -277,19 +300,19 @@ std::shared_ptr<ProgramLauncher> make_launcher(const ProgramCommand& command) {
   note_command_inputs(command.environment);
   return with_step_cache(std::make_shared<ProcessLauncher>(
       folders, runner::Command{arguments, command.environment, folders->path(), isolation},
-      hashes_of_settings(arguments, command.environment)));
+      hashes_of_command(arguments, command.environment), nullptr,
+      ProgramSelection{.unkeyed_hashes = hashes_of_settings(arguments, command.environment)}));
 }
 
-std::shared_ptr<ProgramLauncher> make_cluster_launcher(CommandOfNode command_of_node,
-                                                       std::map<std::string, std::string> hashes,
-                                                       ProgramSelection selection,
-                                                       const ProgramCommand& confinement) {
+std::shared_ptr<ProgramLauncher> make_cluster_launcher(
+    CommandOfNode command_of_node, const std::map<std::string, std::string>& hashes,
+    ProgramSelection selection, const ProgramCommand& confinement) {
   require_runner("--cluster");
   const auto folders = std::make_shared<const NodeFolders>();
   return with_step_cache(std::make_shared<ProcessLauncher>(
       folders,
       runner::Command{{}, {}, folders->path(), prepare_isolation(confinement, folders->path())},
-      std::move(hashes), std::move(command_of_node), std::move(selection)));
+      hashes, std::move(command_of_node), std::move(selection)));
 }
 
 }  // namespace ordain::programs

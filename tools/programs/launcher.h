@@ -47,10 +47,9 @@ std::shared_ptr<ProgramLauncher> make_launcher(const ProgramCommand& command);
 // Like make_launcher(), with a command for each node and variant. Its `bin` is an absolute path,
 // and the user and hidden paths are those of `confinement`. `hashes` are added to files_read().
 using CommandOfNode = std::function<ProgramCommand(const ProgramStart& how)>;
-std::shared_ptr<ProgramLauncher> make_cluster_launcher(CommandOfNode command_of_node,
-                                                       std::map<std::string, std::string> hashes,
-                                                       ProgramSelection selection,
-                                                       const ProgramCommand& confinement);
+std::shared_ptr<ProgramLauncher> make_cluster_launcher(
+    CommandOfNode command_of_node, const std::map<std::string, std::string>& hashes,
+    ProgramSelection selection, const ProgramCommand& confinement);
 
 using ordain::hash_of_file;
 

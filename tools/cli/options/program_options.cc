@@ -90,7 +90,10 @@ void add_cluster_options(CLI::App& verb, ProgramOptions& options) {
                       "the Procfile or cluster file of real servers and their clients")
           ->check(not_empty("the path is empty"))
           ->option_text("FILE");
-  verb.add_option("--var", options.variables, "set a variable of the cluster file; repeatable")
+  verb.add_option(
+          "--var", options.variables,
+          "set a variable of the cluster file; NAME alone takes the value of your VAR_NAME; "
+          "repeatable")
       ->allow_extra_args(false)
       ->needs(cluster)
       ->option_text("NAME=VALUE");

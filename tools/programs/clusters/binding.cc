@@ -13,6 +13,8 @@
 #include "sim/base/quirks/projects.h"
 #include "sim/base/quirks/runner.h"
 #include "tools/files/program_files.h"
+#include "tools/files/saved_hashes.h"
+#include "tools/files/variables.h"
 #include "tools/files/warnings.h"
 #include "tools/programs/binding.h"
 #include "tools/programs/clusters/builds/cache_entry.h"
@@ -279,10 +281,14 @@ cluster::Layout layout_of(const std::shared_ptr<const ClusterFile>& file,
   out.known_failures = file->known_failures;
   out.files = [file](const std::string& node) { return files_of_node(*file, node); };
   out.launcher = std::move(launcher);
+  const ClusterFile shown = without_secrets(*file);
   for (cluster::ServerLayout& server : out.servers) {
     const Node node = find_node(*file, server.host.name).value();
+    const Node shown_node = find_node(shown, server.host.name).value();
+    server.shown_ready_log = expand(node.role->ready_log, shown, shown_node);
     for (const PatternTemplate& pattern : node.role->patterns) {
       server.patterns.push_back(compile_pattern(pattern, *file, node));
+      server.patterns.back().expanded = expand(pattern.text, shown, shown_node);
     }
     if (node.role->init.empty() || !out.launcher) continue;
     server.folder = run_init(*file, node, std::string(kInitPrefix) + node.name(), out, rules);
@@ -331,8 +337,9 @@ std::optional<std::string> output_of_job(const ClusterFile& on_host, std::string
 }
 
 programs::BoundCluster bind_file(const std::shared_ptr<ClusterFile>& file,
-                                 const std::vector<std::string>& variables,
                                  const SavedProgram& saved) {
+  const std::string project = file->folder;
+  file->saved_folder = saved.folder;
   check_placeholders(*file);
   fetch_packages(*file, saved);
   std::optional<GoTest> go_test = GoTest::of(*file);
@@ -356,8 +363,12 @@ programs::BoundCluster bind_file(const std::shared_ptr<ClusterFile>& file,
       programs::refuse_leak_check(command_of_node(*file, {.node = Node{&role, 1}.name()}));
   }
   identify_software(*file);
+  for (auto& program : file->defaults.server_programs)
+    program.path = saved_path(program.path, project);
+  ProgramSelection selection = selection_of(*file);
+  selection.project = project;
   const auto launcher =
-      programs::make_cluster_launcher(commands_of(*file), file->hashes, selection_of(*file), {});
+      programs::make_cluster_launcher(commands_of(*file), file->hashes, std::move(selection), {});
   cluster::Layout layout = layout_for_all_engines(file, launcher);
   layout.limit_before_go_timeout = limit_before_go_timeout;
   if (layout.has_job) {
@@ -365,7 +376,7 @@ programs::BoundCluster bind_file(const std::shared_ptr<ClusterFile>& file,
     if (!layout.is_lone_command) observe_job(*file, layout);
   }
   Protocol protocol = cluster::protocol(std::move(layout));
-  protocol.start_script = std::bind_front(start_script, *file, variables, command_of_node);
+  protocol.start_script = std::bind_front(start_script, *file, command_of_node);
   return {std::move(protocol), file->defaults};
 }
 
@@ -375,7 +386,7 @@ programs::BoundCluster bind_cluster(const std::string& path,
                                     const std::vector<std::string>& variables,
                                     const SavedProgram& saved) {
   return bind_file(std::make_shared<ClusterFile>(read_cluster_file(path, variables, saved.rules)),
-                   variables, saved);
+                   saved);
 }
 
 programs::BoundCluster bind_command(const std::vector<std::string>& words,
@@ -383,7 +394,9 @@ programs::BoundCluster bind_command(const std::vector<std::string>& words,
                                     const SavedProgram& saved) {
   const std::vector<std::string> variables =
       programs::program_command("", {}, environment).environment;
-  return bind_file(std::make_shared<ClusterFile>(file_of_command(words, variables)), {}, saved);
+  return bind_file(
+      std::make_shared<ClusterFile>(file_of_command(with_exported_values(words), variables)),
+      saved);
 }
 
 programs::BoundCluster describe_lab_cluster(const std::string& path) {

@@ -19,8 +19,11 @@
 #include "sim/scenario/scenario.h"
 #include "tools/files/procfile_name.h"
 #include "tools/files/read_file.h"
+#include "tools/files/saved_hashes.h"
+#include "tools/files/variables.h"
 #include "tools/programs/clusters/builds/packages.h"
 #include "tools/programs/clusters/codecs.h"
+#include "tools/programs/clusters/fixed_paths.h"
 #include "tools/programs/clusters/log_patterns.h"
 #include "tools/programs/clusters/lone_command.h"
 #include "tools/programs/clusters/maintenance_reader.h"
@@ -157,20 +160,20 @@ class FileReader {
     if (!reading_.clean()) throw InputError(out_.path, reading_.problems());
   }
 
-  void assign(const std::string& assignment) {
-    const size_t equals = assignment.find('=');
-    const std::string name = assignment.substr(0, equals);
+  void assign(const std::string& variable) {
+    const std::string name = NameAndValue(variable).name;
+    const bool is_name = name != variable || is_word(name, "_-");
+    const std::string shown = is_name ? name : name_for_error(name);
     const auto refuse = [&](const std::string& message, const std::string& word,
                             const std::vector<std::string>& known) {
-      throw InputError("--var " + assignment,
+      throw InputError("--var " + shown,
                        Problem{"", message, known.empty() ? "" : "one of: " + join(known, ", "),
                                did_you_mean(word, known)});
     };
-    if (equals == std::string::npos) refuse("expected NAME=VALUE", "", {});
     if (!out_.variables.contains(name)) {
-      refuse(out_.path + " has no variable " + to_json(name), name, keys_of(out_.variables));
+      refuse(out_.path + " has no variable " + to_json(shown), name, keys_of(out_.variables));
     }
-    const std::string value = assignment.substr(equals + 1);
+    const std::string value = assignment_of("--var", variable).substr(name.size() + 1);
     const std::vector<std::string>& allowed = out_.choices[name];
     if (!allowed.empty() && std::count(allowed.begin(), allowed.end(), value) == 0) {
       refuse(to_json(value) + " is not allowed", value, allowed);
@@ -415,11 +418,19 @@ ClusterFile read_cluster_file(const std::string& path, const std::vector<std::st
   }
   FileReader reader(out);
   reader.read(At{tree});
+  const std::map<std::string, std::string> defaults = out.variables;
   for (const std::string& assignment : assignments) reader.assign(assignment);
   resolve_packages(out);
   if (out.has_procfile_rules) out.of_engine_0_11 = read_as_engine_0_11(text, tree, out);
   out.hashes["the cluster file"] = hex64(hash_of(text));
-  out.hashes["the values of --var"] = hex64(hash_of(out.variables));
+  const ProgramSelection known = selection_of(out);
+  for (const auto& [name, value] : out.variables) {
+    if (value != defaults.at(name) && !known.variables.contains(name))
+      out.secrets.push_back(name + '=' + value);
+  }
+  out.hashes["the values of --var"] = hex64(hash_of(without_secrets(out).variables));
+  out.unkeyed_hashes["the values of --var"] = hex64(hash_of(out.variables));
+  add_variable_hashes(out.hashes, out.secrets);
   return out;
 }
 
@@ -438,8 +449,23 @@ ClusterFile file_of_command(const std::vector<std::string>& words,
   all.insert(all.end(), words.begin(), words.end());
   const Value tree = translate_command(words, variables, out);
   FileReader(out).read(At{tree});
+  out.unkeyed_hashes["the command or --env"] = hex64(hash_of(all));
+  out.secrets = variables;
+  for (std::string& each : assignments_in(words)) out.secrets.push_back(std::move(each));
+  for (std::string& word : all) {
+    if (is_listed(word, out.secrets)) word.erase(word.find('=') + 1);
+  }
   out.hashes["the command or --env"] = hex64(hash_of(all));
+  add_variable_hashes(out.hashes, out.secrets);
   return out;
+}
+
+ClusterFile without_secrets(ClusterFile file, const std::string& before, const std::string& after) {
+  for (const std::string& secret : file.secrets) {
+    const auto found = file.variables.find(NameAndValue(secret).name);
+    if (found != file.variables.end()) found->second = before + found->first + after;
+  }
+  return file;
 }
 
 }  // namespace ordain::clusters

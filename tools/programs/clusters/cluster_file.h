@@ -133,6 +133,10 @@ struct ClusterFile {
   bool is_typed_command = false;        // there is no file, but only the words after "--"
   // Of a lone command: `folder` as it was before the build, and where it starts, relative to that.
   std::string project{}, start_folder{};
+  std::string saved_folder{};  // ProgramSelection::folder of the repro; empty: there is none
+  // Each NAME=VALUE of the command line that may be a secret.
+  std::vector<std::string> secrets{};
+  std::map<std::string, std::string> unkeyed_hashes{};  // see ProgramSelection
 
   bool is_lone_command() const { return defaults.is_lone_command(); }
 };
@@ -149,5 +153,9 @@ ClusterFile read_cluster_file(const std::string& path, const std::vector<std::st
 // `variables` is NAME=VALUE, and so may the first words be. Throws InputError.
 ClusterFile file_of_command(const std::vector<std::string>& words,
                             const std::vector<std::string>& variables);
+
+// Gives each secret of --var its name as its value, between these two texts.
+ClusterFile without_secrets(ClusterFile file, const std::string& before = "{{",
+                            const std::string& after = "}}");
 
 }  // namespace ordain::clusters

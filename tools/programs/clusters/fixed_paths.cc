@@ -37,17 +37,27 @@ std::string top_of_project(const std::string& project) {
   return outermost.empty() ? project : outermost;
 }
 
+std::string own_folder_in_node(const std::string& project) {
+  return project.substr(top_of_project(project).rfind('/'));
+}
+
 // A test may read ../testdata, or search its own path for a folder's name, so a lone command gets
-// the folders above its project too. Those above a repository differ between its clones.
+// the folders above its project too. Those above a repository differ between its clones. A repro's
+// folders keep their saved names.
 void mount_with_parents(ClusterFile& file) {
-  const std::string& project = file.project;
-  const std::string top = top_of_project(project);
-  const auto seen_of = [&](const std::string& real) {
-    return runner::kHome + real.substr(top.rfind('/'));
-  };
-  file.mounts = {{seen_of(project), canonical_folder(file.folder), false, true}};
-  file.folder = file.build_folder = seen_of(project);
-  if (top != project) file.mounts.push_back({seen_of(top), top, false, true});
+  const std::string top = top_of_project(file.project), own = own_folder_in_node(file.project);
+  std::string seen = file.saved_folder.empty() ? own : file.saved_folder, real = file.project;
+  file.mounts = {{runner::kHome + seen, canonical_folder(file.folder), false, true}};
+  file.folder = file.build_folder = runner::kHome + seen;
+  if (seen == own) {
+    if (top != real)
+      file.mounts.push_back({runner::kHome + top.substr(top.rfind('/')), top, false, true});
+    return;
+  }
+  while (!(seen = folder_above(seen)).empty()) {
+    real = folder_above(real);
+    file.mounts.push_back({runner::kHome + seen, real, real.size() < top.size(), true});
+  }
 }
 
 // A package's name is public, so a value that is part of one is no secret.
@@ -116,8 +126,12 @@ ProgramSelection selection_of(const ClusterFile& file) {
   }
   for (const auto& [name, value] : file.variables) {
     const bool is_choice = file.choices.contains(name) && !file.choices.at(name).empty();
-    if (is_choice || selects_package(file, name, value)) out.variables[name] = value;
+    if (is_choice || value.empty() || selects_package(file, name, value))
+      out.variables[name] = value;
   }
+  if (file.project.size() > 1)
+    out.folder = file.saved_folder.empty() ? own_folder_in_node(file.project) : file.saved_folder;
+  out.unkeyed_hashes = file.unkeyed_hashes;
   return out;
 }
 

@@ -149,7 +149,6 @@ cluster::LogPattern compile_pattern(const PatternTemplate& pattern, const Cluste
   const std::string text = expand_quoted(pattern.text, file, node, pattern_of_value);
   try {
     cluster::LogPattern out{pattern.text.text, compile_search(text), pattern.fact};
-    out.expanded = expand(pattern.text, file, node);
     out.sees_colours = mentions_control_codes(text);
     for (const std::string& field : pattern.role_fields) out.constants[field] = node.role->name;
     return out;

@@ -9,6 +9,8 @@
 #include "sim/base/text.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/files/read_file.h"
+#include "tools/files/saved_hashes.h"
+#include "tools/files/variables.h"
 #include "tools/files/warnings.h"
 #include "tools/programs/clusters/dot_env.h"
 #include "tools/programs/clusters/shell_line.h"
@@ -127,7 +129,8 @@ Value read_dot_env(const std::filesystem::path& path, ClusterFile& file) {
   std::error_code ignored;
   if (!std::filesystem::is_regular_file(path, ignored)) return out;  // or a virtual environment
   const std::string text = read_text_file(path.string(), kMaxFileBytes);
-  file.hashes["the file .env"] = hex64(hash_of(text));
+  file.hashes["the file .env"] = hash_of_secret(text);
+  file.unkeyed_hashes["the file .env"] = hex64(hash_of(text));
   const DotEnv parsed = file.is_of_engine_0_11 ? parse_dot_env_of_0_11(text) : parse_dot_env(text);
   warn_of_ignored_lines(parsed);
   warn_of_references(parsed);

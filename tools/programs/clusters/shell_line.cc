@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/strings.h"
+#include "tools/files/variables.h"
 
 namespace ordain::clusters {
 namespace {
@@ -143,18 +144,5 @@ class ShellScanner {
 };
 
 }  // namespace
-
-size_t size_of_variable_name(std::string_view text) {
-  const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
-  const auto is_part = [&](char c) {
-    return c == '_' || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || is_digit(c);
-  };
-  if (text.empty() || is_digit(text.front())) return 0;
-  return static_cast<size_t>(std::find_if_not(text.begin(), text.end(), is_part) - text.begin());
-}
-
-std::optional<ShellLine> read_shell_line(std::string_view text, const std::string& port) {
-  return ShellScanner(without_blanks(text, " \t"), port).scan();
-}
 
 }  // namespace ordain::clusters

@@ -22,7 +22,4 @@ struct ShellLine {
 // `port` is the value of $PORT. Returns nothing if a quotation has no end.
 std::optional<ShellLine> read_shell_line(std::string_view text, const std::string& port);
 
-// Returns the length of the variable's name with which the text starts.
-size_t size_of_variable_name(std::string_view text);
-
 }  // namespace ordain::clusters

@@ -1,7 +1,6 @@
 #include "tools/programs/clusters/start_script.h"
 
 #include <algorithm>
-#include <cctype>
 #include <cstdlib>
 #include <set>
 
@@ -9,23 +8,14 @@
 #include "sim/base/text.h"
 #include "sim/core/dotted_address.h"
 #include "tools/files/typed_command.h"
+#include "tools/files/variables.h"
 #include "tools/programs/clusters/fixed_paths.h"
 #include "tools/programs/clusters/placeholders.h"
 
 namespace ordain::clusters {
 namespace {
 
-constexpr char kVariableMark = '\x01';  // surrounds the name of a variable in place of its value
-
-ClusterFile with_marked_secrets(ClusterFile file, const std::vector<std::string>& assignments) {
-  const ProgramSelection known = selection_of(file);
-  for (const std::string& assignment : assignments) {
-    const std::string name = NameAndValue(assignment).name;
-    if (!known.variables.contains(name))
-      file.variables[name] = kVariableMark + name + kVariableMark;
-  }
-  return file;
-}
+constexpr char kVariableMark[] = "\x01";  // surrounds the name of a variable in place of its value
 
 std::string script_word(const std::string& word) {
   const char* path = std::getenv("PATH");  // add_search_paths() appends it, and some padding
@@ -35,22 +25,18 @@ std::string script_word(const std::string& word) {
   std::string out;
   for (size_t at = 0, piece = 0; at < word.size(); ++piece) {
     const size_t end = std::min(word.find(kVariableMark, at), word.size());
-    std::string text = word.substr(at, end - at);
+    const std::string text = word.substr(at, end - at);
     at = end + 1;
-    if (piece % 2 == 0) {
-      out += text.empty() ? "" : shell_quoted(text);
-      continue;
-    }
-    std::replace_if(
-        text.begin(), text.end(), [](unsigned char c) { return std::isalnum(c) == 0; }, '_');
-    out += "\"${VAR_" + text + ":?set it to the value of --var}\"";
+    if (!text.empty()) out += piece % 2 == 0 ? shell_quoted(text) : script_reference("--var", text);
   }
   return out.empty() ? "''" : out;
 }
 
-// The values of .env may be secrets, so the script reads them from that file.
-std::optional<std::string> reference_to_dot_env(const ClusterFile& file, const std::string& word) {
+// The script reads the values of .env from that file, and a command's own from its environment.
+std::optional<std::string> reference_to_secret(const ClusterFile& file, const std::string& word) {
   const std::string name = word.substr(0, word.find('='));
+  if (file.is_typed_command && is_listed(word, file.secrets))
+    return shell_quoted(name + '=') + script_reference("--env", name);
   const auto found = file.dot_env.find(name);
   if (found == file.dot_env.end() || word != name + '=' + found->second) return std::nullopt;
   return '"' + name + "=${dot_env[" + name + "]-}\"";
@@ -82,11 +68,11 @@ std::vector<std::string> start_words(const ClusterFile& file, ClusterFile marked
 
 }  // namespace
 
-std::string start_script(const ClusterFile& file, const std::vector<std::string>& assignments,
-                         const CommandInFile& command_of,
+std::string start_script(const ClusterFile& file, const CommandInFile& command_of,
                          const std::map<std::string, std::string>& versions) {
   constexpr size_t kWidth = 96;
   const ClusterFile fixed = with_fixed_paths(file);
+  const ClusterFile marked = without_secrets(fixed, kVariableMark, kVariableMark);
   std::set<std::string> links;
   std::string starts;
   for (const auto& [name, version] : versions) {
@@ -99,9 +85,8 @@ std::string start_script(const ClusterFile& file, const std::vector<std::string>
                        std::to_string(role.ready_port) + " " +
                        shell_quoted(role.user.empty() ? "root" : role.user);
     const ProgramStart how{.node = name, .variant = version};
-    for (const std::string& each : start_words(fixed, with_marked_secrets(fixed, assignments), node,
-                                               command_of, how, links)) {
-      const std::string word = reference_to_dot_env(file, each).value_or(script_word(each));
+    for (const std::string& each : start_words(fixed, marked, node, command_of, how, links)) {
+      const std::string word = reference_to_secret(file, each).value_or(script_word(each));
       if (line.size() + word.size() > kWidth) starts += std::exchange(line, "   ") + " \\\n";
       line += " " + word;
     }

@@ -14,10 +14,8 @@ namespace ordain::clusters {
 using CommandInFile =
     std::function<programs::ProgramCommand(const ClusterFile& file, const ProgramStart& how)>;
 
-// `assignments` are the values of --var. The script reads those that may be secrets from its
-// environment. Throws InputError.
-std::string start_script(const ClusterFile& file, const std::vector<std::string>& assignments,
-                         const CommandInFile& command_of,
+// The script reads the file's secrets from its environment. Throws InputError.
+std::string start_script(const ClusterFile& file, const CommandInFile& command_of,
                          const std::map<std::string, std::string>& versions);
 
 const char* start_servers_script();  // start_servers.sh; tools/cmake/embedded.cmake defines it

@@ -20,6 +20,7 @@
 #include "tools/cli/whole/harness/difference_rows.h"
 #include "tools/cli/whole/harness/report.h"
 #include "tools/files/typed_command.h"
+#include "tools/files/variables.h"
 #include "tools/programs/runner/code/sites.h"
 
 namespace ordain::cli {
@@ -63,10 +64,9 @@ std::string refused_host_rows(const api::RunOutcome& run, const Palette& palette
 // A shell takes NAME=VALUE for a variable only if the name is outside the quotes.
 std::string job_line(const std::vector<std::string>& words) {
   std::string out = "job:";
+  const std::vector<std::string> variables = assignments_in(words);
   for (const std::string& word : words) {
-    const auto [name, value] = NameAndValue(word);
-    out += " " + shell_quoted(name);
-    if (value) out += "=" + shell_quoted(*value);
+    if (!is_listed(word, variables)) out += " " + shell_quoted(word);
   }
   return out;
 }
@@ -208,8 +208,9 @@ std::string LoneCommandReport::slowdown_rows(const std::map<std::string, uint64_
                         R"("busy_seconds" in the "limits" of the cluster file (by default 15). )"
                         "Then search again, because the failing seeds may change.");
   }
-  const char* variables =
-      job_.program.environment.empty() ? "" : "put the variables of --env in a file .env, ";
+  const bool has_variables =
+      !job_.program.environment.empty() || !assignments_in(job_.program.arguments).empty();
+  const char* variables = has_variables ? "put the command's variables in a file .env, " : "";
   return labelled(palette_, "busy",
                   advice + variables + "write this Procfile and cluster.json, and search:") +
          labelled_command(palette_, "", job_line(job_.program.arguments)) +

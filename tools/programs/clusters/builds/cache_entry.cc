@@ -80,14 +80,6 @@ void prune_entries(const fs::path& parent, uint64_t days) {
 
 }  // namespace
 
-std::string cache_folder() {
-  for (const auto& [variable, below] : {std::pair{"XDG_CACHE_HOME", ""}, {"HOME", ".cache"}}) {
-    const char* value = std::getenv(variable);
-    if (value != nullptr && *value == '/') return fs::path(value) / below / "ordain";
-  }
-  return {};
-}
-
 CacheEntry::CacheEntry(const ClusterFile& file, Template place, const std::string& name,
                        uint64_t hash)
     : file_(file),

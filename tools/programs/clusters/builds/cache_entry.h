@@ -4,12 +4,10 @@
 #include <memory>
 #include <string>
 
+#include "tools/process/cache_folder.h"
 #include "tools/programs/clusters/cluster_file.h"
 
 namespace ordain::clusters {
-
-// Returns "" if the environment names none.
-std::string cache_folder();
 
 // Locks one folder, which need not exist, so that one process at a time checks or changes it.
 class CacheEntry {

@@ -1,5 +1,6 @@
 #include "tools/programs/clusters/builds/native_build.h"
 
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
@@ -10,7 +11,9 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/quirks/projects.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "tools/files/saved_hashes.h"
 #include "tools/files/warnings.h"
 #include "tools/files/write_repro.h"
 #include "tools/process/lies_in.h"
@@ -38,6 +41,19 @@ std::vector<std::string> build_variables(const ClusterFile& file, EngineRules ru
   return out;
 }
 
+// Saved runs name the build's folders, whose hashes must therefore reveal no secret.
+std::vector<std::string> with_hashed_secrets(std::vector<std::string> words,
+                                             const ClusterFile& file) {
+  for (std::string& word : words) {
+    const auto is_in_word = [&](const std::string& secret) {
+      const std::string value = NameAndValue(secret).value.value_or("");
+      return !value.empty() && word.find(value) != std::string::npos;
+    };
+    if (std::ranges::any_of(file.secrets, is_in_word)) word = hash_of_secret(word);
+  }
+  return words;
+}
+
 // The files among the command's words count as inputs too.
 uint64_t hash_of_build(const ClusterFile& file, const std::vector<std::string>& variables) {
   const std::vector<std::string> words = absolute_command(file.build_command, file, {});
@@ -58,8 +74,8 @@ uint64_t hash_of_build(const ClusterFile& file, const std::vector<std::string>& 
     }
   }
   for (const auto& [name, folders] : file.search_paths) hashes[name] = join(folders, ":");
-  if (!variables.empty()) hashes[".env"] = hex64(hash_of(variables));
-  return mix64(hash_of(words)) ^ hash_of(hashes);
+  if (!variables.empty()) hashes[".env"] = hash_of_secret(hex64(hash_of(variables)));
+  return mix64(hash_of(with_hashed_secrets(words, file))) ^ hash_of(hashes);
 }
 
 size_t count_subfolders(const std::string& folder) {
@@ -314,7 +330,8 @@ class RunningShards {
 
 void build_natively(ClusterFile& file, const SavedProgram& saved, BuildTool tool) {
   file.build_folder = ".";  // a hash cannot depend on the folder that it names
-  std::vector<std::string> identity = absolute_command(file.build_command, file, {});
+  std::vector<std::string> identity =
+      with_hashed_secrets(absolute_command(file.build_command, file, {}), file);
   identity.push_back(file.folder);
   for (const auto& entry : file.search_paths) identity.push_back(join(entry.second, ":"));
   identity.push_back(cache_folder());                             // build tools save absolute paths

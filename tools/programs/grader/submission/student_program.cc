@@ -94,7 +94,7 @@ StudentAccount student_account(const std::string& user) {
 
 std::string StudentProgram::words() const {
   std::string out;
-  for (const std::string& each : command.environment) out += " " + env_option(each);
+  for (const std::string& each : command.environment) out += " " + variable_option("--env", each);
   out += " --bin " + shell_word(command.bin);
   const auto is_option = [](const std::string& word) { return word.starts_with('-'); };
   if (std::any_of(command.arguments.begin(), command.arguments.end(), is_option)) out += " --";
