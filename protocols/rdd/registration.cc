@@ -311,6 +311,7 @@ Protocol protocol(std::string name, const Functions& functions) {
   };
   out.check_config = check_config;
   out.demands = demands;
+  out.handler_time = kDataHandlerTime;
   out.prepare = [](const ClusterPlan& plan) {
     return problems_of_program(plan, [&] { prepare_once(plan); });
   };

@@ -21,8 +21,14 @@
 #include <vector>
 
 #include "sim/base/id.h"
+#include "sim/base/time.h"
 
 namespace ordain {
+
+// The default CPU time for one call of a handler, beyond which it violates no_hang.
+inline constexpr Duration kHandlerTime = seconds(5);
+// For handlers whose work grows with the data, as far as their protocol's own limits allow.
+inline constexpr Duration kDataHandlerTime = seconds(600);
 
 struct DeclaredNumbers;
 struct StoryWords;
@@ -134,10 +140,15 @@ class Groups {
   void set_regions(std::vector<Region> regions) { regions_ = std::move(regions); }
   const Region* find_region(std::string_view name) const;  // null if there is none
 
+  // The CPU time that one call of a handler may take.
+  Duration handler_time() const { return handler_time_; }
+  void set_handler_time(Duration time) { handler_time_ = time; }
+
  private:
   std::vector<Group> groups_;
   std::vector<Host> hosts_;
   std::vector<Region> regions_;
+  Duration handler_time_ = kForever;
 };
 
 // Returns whether the nodes are those of a cluster file.

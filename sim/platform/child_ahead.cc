@@ -22,7 +22,6 @@
 namespace ordain::platform {
 namespace {
 
-constexpr Duration kLongestCall = seconds(10);  // of CPU time, including a sanitizer's report
 constexpr size_t kMostOutput = size_t{1} << 20;
 
 // A forked process shares the positions in its parent's files.
@@ -97,7 +96,7 @@ void ChildAhead::become_child(int output) {
     divert_open_files();
     step_hook = nullptr;
     if (std::get_new_handler() != nullptr) std::set_new_handler(give_up);
-    start_watchdog(kLongestCall, kForever);  // an alarm would interrupt a handler's sleep
+    limit_child(kForever);  // an alarm would interrupt a handler's sleep
   } catch (const std::exception&) {
     give_up();
   }
@@ -110,7 +109,6 @@ void ChildAhead::pass(uint32_t mark) {
     if (position_ == shared_->marks.size()) give_up();
     shared_->marks[position_] = mark;
     shared_->count.store(position_ + 1, std::memory_order_release);
-    reset_watchdog(kLongestCall, kForever);
   }
   ++position_;
 }
@@ -170,6 +168,7 @@ void ChildAhead::reap() {
 // A fault has the same cause with and without a sanitizer, but a sanitizer may itself abort.
 std::optional<CrashCause> ChildAhead::reported_cause() const {
   const CrashNote& note = shared_->crash;
+  if (note.has_hung) return note.cause();
   if (note.what.empty() || note.signal == SIGABRT) {
     if (const std::string error = sanitizer_error(output_); !error.empty())
       return CrashCause{"failed a sanitizer's check (" + error + ")", ""};

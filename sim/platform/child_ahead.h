@@ -39,8 +39,8 @@ class ChildAhead {
   // or has written another mark. A sanitizer may take a second to write its report, so the child is
   // killed after the first line unless `wants_report` accepts the cause.
   bool survives(uint32_t mark, const std::function<bool(const CrashCause&)>& wants_report);
-  // Requires that the child did not survive its first call. Returns nothing if the call is not to
-  // blame, or has not finished.
+  // Requires that the child did not survive a call. Returns nothing if the call is not to blame,
+  // or has not finished.
   std::optional<CrashCause> crash() const;
   // Whether the child was killed because it slept for two seconds in one call.
   bool was_blocked() const { return was_blocked_; }

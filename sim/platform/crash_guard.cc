@@ -45,12 +45,12 @@ CrashNote* child_crash = nullptr;                // null unless a parent watches
 std::atomic<bool> guards_handlers = false, is_handler_guard_disabled = false;
 
 bool is_in_guarded_handler() {
-  return handler_exit.is_set && guards_handlers && !is_handler_guard_disabled;
+  return handler_exit.is_set() && guards_handlers && !is_handler_guard_disabled;
 }
 
 void publish_user_code() {
   const detail::UserCode* code = detail::running_user_code;
-  if (code == nullptr || handler_exit.is_set) return;
+  if (code == nullptr || handler_exit.is_set()) return;
   const auto write = [code](auto& to) {
     // The name comes last, because the user's name() may crash too.
     to.assign({code->what()});
@@ -90,7 +90,7 @@ void on_fatal_signal(int number, siginfo_t* info, void* /*context*/) {
     publish_crash();
   } else if (is_fault || info->si_pid == ::getpid()) {
     if (is_in_guarded_handler()) {
-      handler_exit.is_set = false;
+      handler_exit.call = CallState::none;
       ORDAIN_JUMP(handler_exit.target);
     }
   }
@@ -205,12 +205,21 @@ CrashCause last_crash() {
 }
 
 CrashCause CrashNote::cause() const {
+  if (has_hung) return {"hangs", "", true};
   if (is_just_beyond_stack(address)) return {"overflowed its stack", ""};
   return {what.str(), place.str()};
 }
 
 void give_up() {
   if (child_crash != nullptr) child_crash->has_given_up = true;
+  ::_exit(1);
+}
+
+void end_hung_child() {
+  handler_record().has_hung = true;
+  if (child_crash == nullptr) ::_exit(1);
+  if (child_crash->what.empty()) child_crash->has_hung = true;  // or a sanitizer's report is slow
+  std::fflush(stdout);
   ::_exit(1);
 }
 
@@ -284,7 +293,7 @@ extern "C" [[gnu::weak]] void __assert_fail(const char* condition, const char* f
 // worker's output is discarded, so nobody would learn of it. Clang's runtime keeps its own hook.
 // NOLINTNEXTLINE(bugprone-reserved-identifier,readability-identifier-naming)
 extern "C" [[gnu::weak]] void __ubsan_on_report() {
-  if (!handler_exit.is_set || !is_handler_guard_disabled || !stops_at_undefined_behaviour) return;
+  if (!handler_exit.is_set() || !is_handler_guard_disabled || !stops_at_undefined_behaviour) return;
   const char* options = std::getenv("UBSAN_OPTIONS");
   for (const char* refusal : {"halt_on_error=0", "halt_on_error=false", "halt_on_error=no"}) {
     if (options != nullptr && std::strstr(options, refusal) != nullptr) return;

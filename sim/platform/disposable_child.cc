@@ -10,14 +10,15 @@
 
 #include "sim/platform/handler_guard.h"
 #include "sim/platform/handler_output.h"
+#include "sim/platform/watchdog.h"
 
 namespace ordain::platform {
 namespace {
 
-constexpr Duration kWatchdogTick = milliseconds(100);
+constexpr Duration kLimitTick = milliseconds(100);
 constexpr uint64_t kMostGrowth = uint64_t{2} << 30;
 
-std::atomic<int64_t> cpu_ns_left = 0, wall_ns_left = 0;
+std::atomic<int64_t> wall_ns_left = 0;
 std::atomic<uint64_t> most_resident = 0;
 
 uint64_t peak_resident_bytes() {
@@ -31,9 +32,9 @@ uint64_t peak_resident_bytes() {
   return static_cast<uint64_t>(usage.ru_maxrss) * kUnit;
 }
 
-void on_watchdog_tick(int signal) {
-  std::atomic<int64_t>& left = signal == SIGPROF ? cpu_ns_left : wall_ns_left;
-  if ((left -= kWatchdogTick.ns) < 0 || peak_resident_bytes() > most_resident) give_up();
+void on_limit_tick(int signal) {
+  if (signal == SIGALRM && (wall_ns_left -= kLimitTick.ns) < 0) give_up();
+  if (peak_resident_bytes() > most_resident) give_up();
 }
 
 }  // namespace
@@ -49,23 +50,23 @@ void detach_child(int output) {
     ::dup2(output < 0 ? null : output, stream);
 }
 
-void start_watchdog(Duration cpu, Duration wall) {
-  reset_watchdog(cpu, wall);
+void limit_child(Duration wall) {
+  expect_progress_within(wall);
   most_resident = peak_resident_bytes() + kMostGrowth;
   sigset_t none;
   sigemptyset(&none);
   ::sigprocmask(SIG_SETMASK, &none, nullptr);
-  std::signal(SIGPROF, on_watchdog_tick);
-  constexpr timeval kTick{0, kWatchdogTick.ns / 1000};
+  start_watchdog();
+  std::signal(SIGPROF, on_limit_tick);
+  constexpr timeval kTick{0, kLimitTick.ns / 1000};
   const itimerval ticks{kTick, kTick};
   ::setitimer(ITIMER_PROF, &ticks, nullptr);
   if (wall == kForever) return;
-  std::signal(SIGALRM, on_watchdog_tick);
+  std::signal(SIGALRM, on_limit_tick);
   ::setitimer(ITIMER_REAL, &ticks, nullptr);
 }
 
-void reset_watchdog(Duration cpu, Duration wall) {
-  cpu_ns_left.store(cpu.ns, std::memory_order_relaxed);
+void expect_progress_within(Duration wall) {
   wall_ns_left.store(wall.ns, std::memory_order_relaxed);
 }
 

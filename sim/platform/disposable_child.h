@@ -9,10 +9,10 @@ namespace ordain::platform {
 // them if it is negative.
 void detach_child(int output);
 
-// Ends the child if it grows by 2 GB, or if it makes no progress for either time. The watchdog
-// counts ticks, so a suspended child loses no time. `wall` may be kForever.
-void start_watchdog(Duration cpu, Duration wall);
-// Records progress, and sets the times until the next call.
-void reset_watchdog(Duration cpu, Duration wall);
+// Ends the child if a handler hangs, if it grows by 2 GB, or if it makes no progress for `wall`,
+// which may be kForever. That time is counted in ticks, so a suspended child loses none.
+void limit_child(Duration wall);
+// Records progress, and sets the time until the next call.
+void expect_progress_within(Duration wall);
 
 }  // namespace ordain::platform

@@ -18,6 +18,7 @@ namespace ordain::platform {
 struct CrashCause {
   std::string what;   // a predicate, such as "crashed with SIGSEGV"
   std::string place;  // " at FILE:LINE" for an assertion
+  bool is_hang = false;
 };
 
 // Whether a report of UndefinedBehaviorSanitizer in a handler ends a worker or a child.
@@ -44,6 +45,7 @@ struct CrashNote {
   uintptr_t address = 0;
   FixedText<128> user_code{};  // such as "the property agreement"; empty in a handler
   bool has_given_up = false;   // the child has ended itself, and nothing has crashed
+  bool has_hung = false;
 
   CrashCause cause() const;
 };
@@ -52,13 +54,20 @@ struct CrashNote {
 void note_crash_in(CrashNote* note);
 // Ends a child that cannot go on.
 [[noreturn]] void give_up();
+// The same for a child whose handler does not return. A signal handler may call this.
+[[noreturn]] void end_hung_child();
 // Returns "" unless a fault of the process itself may cause the signal.
 std::string_view crash_signal_name(int signal);
 
+enum class CallState : uint8_t { none, begun, sampled };  // the watchdog samples a call
+
 // It is not on the stack, where a handler could overwrite it.
 struct HandlerExit {
-  bool is_set;
+  CallState call;
+  int64_t sampled_at_ns;  // the thread's CPU time at the call's first sample
   sigjmp_buf target;
+
+  bool is_set() const { return call != CallState::none; }
 };
 inline thread_local HandlerExit handler_exit{};
 
@@ -77,9 +86,9 @@ template <class Work, class... Arguments>
 [[gnu::noinline]] bool returns(Work work, Arguments... arguments) {
   if (ORDAIN_SET_JUMP(handler_exit.target) != 0) return false;
   struct Scope {
-    ~Scope() { handler_exit.is_set = false; }
+    ~Scope() { handler_exit.call = CallState::none; }
   } const scope;
-  handler_exit.is_set = true;
+  handler_exit.call = CallState::begun;
   work(arguments...);
   return true;
 }

@@ -32,6 +32,10 @@ class FixedText {
 // The room for further notes about a call, in bytes.
 inline constexpr size_t kNotesSize = size_t{52} << 10;
 
+// Ends the description of a call that the watchdog has stopped.
+inline constexpr std::string_view kHangAdvice =
+    "; if the call is only slow, raise /limits/handler_time";
+
 struct HandlerName {
   std::string_view node;
   std::string_view kind;
@@ -43,7 +47,10 @@ struct HandlerName {
 struct HandlerRecord {
   bool has_handlers = false;      // a node of a C++ protocol has started
   bool is_out_of_memory = false;  // a worker has ended for that reason
-  uint64_t crashes = 0;           // of handlers, which this process has outlived
+  bool has_hung = false;          // the same for a call that has exceeded its CPU time
+  // The watchdog's last two samples were in one call. The parent reads this at any time.
+  volatile bool is_in_long_call = false;
+  uint64_t crashes = 0;  // of handlers, which this process has outlived
 
   // The latest call. It costs time, so it is recorded only while handlers are watched.
   FixedText<64> node;

@@ -10,6 +10,7 @@
 #include <cstring>
 
 #include "sim/platform/disposable_child.h"
+#include "sim/platform/platform.h"
 #include "sim/platform/run_ahead.h"
 
 namespace ordain::platform {
@@ -25,9 +26,10 @@ namespace {
   become_worker(unread);
   ::setenv("UBSAN_OPTIONS", "halt_on_error=0", 1);  // the result must not depend on the build
   detach_child(-1);
-  start_watchdog(seconds(60), seconds(60));
+  exit_with_parent();
+  limit_child(seconds(60));
   try {
-    work(result, [] { reset_watchdog(seconds(2), seconds(20)); });
+    work(result, [] { expect_progress_within(seconds(20)); });
   } catch (...) {
     ::_exit(1);
   }

@@ -11,6 +11,7 @@
 #include "sim/platform/child_ahead.h"
 #include "sim/platform/handler_output.h"
 #include "sim/platform/supervisor.h"
+#include "sim/platform/watchdog.h"
 
 namespace ordain::platform {
 namespace {
@@ -26,6 +27,8 @@ thread_local ChildAhead* child_ahead = nullptr;
 thread_local std::set<std::string> shown_crashes;
 using HandlerKey = std::array<const void*, 3>;
 thread_local std::set<HandlerKey> blocked_handlers;  // in a child
+// The marks of the calls that have hung. Their repetitions need not wait for the whole limit.
+thread_local std::set<uint32_t> hung_calls;
 
 void end_child_ahead() { delete std::exchange(child_ahead, nullptr); }
 
@@ -85,6 +88,12 @@ std::optional<CallOutcome> outcome_in_child() {
   return CallOutcome{CallOutcome::End::crashed_in_child, *cause, {notes.begin(), notes.end()}};
 }
 
+bool child_survives(uint32_t mark, const std::function<bool(const CrashCause&)>& wants_report) {
+  if (child_ahead->survives(mark, wants_report)) return true;
+  if (child_ahead->crash().value_or(CrashCause{}).is_hang) hung_calls.insert(mark);
+  return false;
+}
+
 // Returns the outcome of a call that this process must skip. It also returns in a new child.
 std::optional<CallOutcome> ask_child_ahead(const HandlerName& name, uint32_t mark) {
   if (blocked_handlers.contains(key_of(name))) {
@@ -92,11 +101,11 @@ std::optional<CallOutcome> ask_child_ahead(const HandlerName& name, uint32_t mar
     return outcome_if_blocked();
   }
   if (child_ahead != nullptr) {
-    if (child_ahead->survives(mark, [](const CrashCause&) { return false; })) return std::nullopt;
+    if (child_survives(mark, [](const CrashCause&) { return false; })) return std::nullopt;
     end_child_ahead();
   }
   if (!start_child_ahead()) return std::nullopt;
-  if (child_ahead->is_child() || child_ahead->survives(mark, is_to_be_shown)) return std::nullopt;
+  if (child_ahead->is_child() || child_survives(mark, is_to_be_shown)) return std::nullopt;
   std::optional<CallOutcome> out = outcome_in_child();
   if (!out && child_ahead->was_blocked()) {
     blocked_handlers.insert(key_of(name));
@@ -110,6 +119,7 @@ class MarkedCall {
  public:
   explicit MarkedCall(uint32_t mark) {
     if (child_ahead != nullptr) child_ahead->pass(mark);
+    if (is_child_ahead()) expect_hang(hung_calls.contains(mark));
   }
   MarkedCall(const MarkedCall&) = delete;
   MarkedCall& operator=(const MarkedCall&) = delete;

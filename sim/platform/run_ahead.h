@@ -5,7 +5,7 @@
 //
 // 1. This process makes a call once a child has returned from the same call.
 // 2. A call has crashed if a child that was forked just before it dies in it. This process then
-//    skips the call, and reports how the child died.
+//    skips the call, and reports how the child died. A hang (watchdog.h) counts as a crash.
 //
 // That doubles the cost of a run, so it begins only when a handler has crashed: here, in a worker,
 // or in a supervised child (supervisor.h).

@@ -18,6 +18,7 @@
 #include "sim/platform/child_ahead.h"
 #include "sim/platform/platform.h"
 #include "sim/platform/sanitizer_error.h"
+#include "sim/platform/watchdog.h"
 
 namespace ordain::platform {
 namespace {
@@ -92,25 +93,25 @@ bool is_own_file(int file) {
 }
 
 // Passes on signals until the child ends. Returns its status, as from waitpid().
-int wait_for(pid_t child, const sigset_t& signals, const SharedState& shared) {
-  int status = 0, signal = 0, interrupts = 0;
+int wait_for(pid_t child, const sigset_t& signals, const SharedState& shared, bool& interrupted) {
+  int status = 0, signal = 0;
   while (::waitpid(child, &status, WNOHANG) == 0) {
     if (::sigwait(&signals, &signal) != 0 || signal == SIGCHLD) continue;
-    // Ctrl-C reaches the child too, which a second SIGINT would end without a report.
-    if (signal == SIGINT) signal = ++interrupts == 1 ? SIGTERM : SIGKILL;
+    interrupted |= signal == SIGINT || signal == SIGTERM;
     ::kill(child, signal);
     if (crash_signal_name(signal).empty()) continue;
     // It was sent from outside, as by `timeout -s ABRT`, so the child's death is no crash.
     ::waitpid(child, &status, 0);
     end_like(status, shared);
   }
-  return interrupts > 0 && WIFSIGNALED(status) ? SIGINT : status;
+  return status;
 }
 
 // Returns "" if the command has finished, or if a signal from outside has ended it.
 std::string cause_of_death(int status, const SharedState& shared) {
   if (shared.has_finished) return "";
-  if (!shared.crash.what.empty()) return shared.crash.cause().what + shared.crash.cause().place;
+  if (shared.crash.has_hung || !shared.crash.what.empty())
+    return shared.crash.cause().what + shared.crash.cause().place;
   if (WIFEXITED(status)) return "exited with status " + std::to_string(WEXITSTATUS(status));
   const std::string name(crash_signal_name(WTERMSIG(status)));
   return name.empty() ? "" : "crashed with " + name;
@@ -144,7 +145,8 @@ std::optional<Death> fork_supervised() {
   ::sigaction(SIGCHLD, &waits, &on_child);
   std::fflush(nullptr);
   const pid_t child = ::fork();
-  const int status = child > 0 ? wait_for(child, signals, *shared) : 0;
+  bool interrupted = false;
+  const int status = child > 0 ? wait_for(child, signals, *shared, interrupted) : 0;
   const std::string cause = child > 0 ? cause_of_death(status, *shared) : "";
   if (child > 0 && cause.empty()) end_like(status, *shared);
   ::sigaction(SIGCHLD, &on_child, nullptr);
@@ -154,11 +156,14 @@ std::optional<Death> fork_supervised() {
     supervision.shared = shared;
     share_handler_record(&shared->handlers);
     note_crash_in(&shared->crash);
+    start_watchdog();
   }
   if (child <= 0) return std::nullopt;
   supervision.has_dead_child = true;
-  const Death out{cause, shared->crash.user_code.str(), shared->handlers, shared->has_found_failure,
-                  shared->has_reported};
+  Death out{cause, shared->crash.user_code.str(), shared->handlers, shared->has_found_failure,
+            shared->has_reported};
+  out.has_hung = shared->crash.has_hung;
+  out.is_interrupted = interrupted;
   shared->crash = {};
   shared->handlers = {};
   return out;
@@ -183,6 +188,7 @@ void finish_supervision() {
   };
   if (::dlsym(RTLD_DEFAULT, "__lsan_do_leak_check") != nullptr) ::on_exit(keep, supervision.shared);
 #endif
+  stop_watchdog();
   share_handler_record(nullptr);
   leave_supervision();
   supervision.has_ended = true;

@@ -3,7 +3,7 @@
 //
 // The child goes on as the program, and returns to its main(). The parent only passes on signals,
 // and ends as the child ends. If the child dies before the command has finished, the parent goes on
-// instead: it may fork again, or report the death.
+// instead: it may fork again, or report the death. A handler that hangs ends the child too.
 #pragma once
 
 #include <optional>
@@ -19,6 +19,8 @@ struct Death {
   HandlerRecord handlers{};
   bool has_found_failure = false;  // the child has asked may_repeat_failure()
   bool has_reported = false;
+  bool has_hung = false;
+  bool is_interrupted = false;  // SIGINT or SIGTERM has come before it
 };
 
 // Returns nothing in the child. It also returns nothing, without a fork, under a debugger, which

@@ -31,6 +31,8 @@ Cast make_cast(const RunSpec& spec) {
     sizes.push_back(std::move(size));
   }
   out.groups = number_nodes(sizes);
+  const Duration handler_time = spec.limits.handler_time;
+  out.groups.set_handler_time(handler_time.ns > 0 ? handler_time : kHandlerTime);
   return out;
 }
 

@@ -43,12 +43,13 @@ struct SettingTime {
   std::string text() const;  // "/clients/lease (120s)"
 };
 
-// A run beyond one of them is undecided. Each event that waits takes some hundred bytes of memory.
+// A run beyond one of the counts is undecided. Each event that waits takes some hundred bytes.
 struct RunLimits {
   uint64_t events = 100'000'000;
   uint64_t waiting = 10'000'000;  // at once: messages under way, armed timers, disk writes, faults
   uint64_t faults = 1'000'000;    // injected; the run keeps a record of each
   uint64_t messages = 0;          // in flight at once; 0: by the number of nodes
+  Duration handler_time{};        // of the CPU, beyond which a call hangs; 0: kHandlerTime
 };
 
 // A group of nodes that runs one protocol, with the properties that it must keep.

@@ -270,6 +270,11 @@ RunSpec make_run_spec(const Scenario& scenario, const Registry& registry) {
   if (const Value* shutdowns = scenario.tree.find("shutdowns")) out.shutdowns = shutdowns->flag;
   out.long_settings = scenario.long_settings;
   out.limits = scenario.limits;
+  for (const GroupSpec& group : out.groups) {
+    if (scenario.limits.handler_time.ns > 0) break;
+    out.limits.handler_time =
+        std::max(out.limits.handler_time, registry.find(group.protocol)->handler_time);
+  }
   out.expected_violation = scenario.expect.violates;
   out.max_down = with_declared_recovery(scenario, registry);
   out.fault_semantics = scenario.fault_semantics;

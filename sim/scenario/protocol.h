@@ -300,6 +300,7 @@ struct Protocol {
   // Its name stands for its files in the project's folder `scenarios`: swarm.json is the main
   // swarm, and a campaign also has the other swarms, and runs each remaining scenario once.
   bool uses_project_scenarios = false;
+  Duration handler_time = kHandlerTime;  // the default of /limits/handler_time
 
   // Declares who reports these facts, so that a story cannot wait for them at another node. A later
   // declaration replaces an earlier one.

@@ -79,6 +79,10 @@ std::shared_ptr<const Table<RunLimits>> limits_table() {
           .field("faults", &RunLimits::faults, "a run that injects more faults is undecided")
           .at_least(1)
           .at_most(kMaxEvents)
+          .field("handler_time", &RunLimits::handler_time,
+                 "a call of a C++ handler that takes more CPU time violates no_hang; 0s: the "
+                 "protocol's default, usually 5s")
+          .at_least(Duration{})
           .share();
   return table;
 }
@@ -251,8 +255,7 @@ void add_run(Table<Top>& table) {
              "checked")
       .field("shutdowns", &Top::shutdowns,
              "whether the liveness check may shut down healthy servers that a quorum can spare")
-      .object("limits", &Top::limits, limits_table(),
-              "resource limits; a run that exceeds one is undecided")
+      .object("limits", &Top::limits, limits_table(), "resource limits of a run")
       .field_as<Seed>("seed", &Top::seed,
                       "the seed to use if the command line gives none; default: a new one for "
                       "`run`, and otherwise 1")

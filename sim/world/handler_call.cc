@@ -7,6 +7,7 @@
 #include "sim/core/node_error.h"
 #include "sim/core/node_undecided.h"
 #include "sim/core/sanitizer_error.h"
+#include "sim/platform/watchdog.h"
 #include "sim/world/unknown_receiver.h"
 
 namespace ordain {
@@ -52,8 +53,9 @@ void replace_with_placeholder(NodeTable& table, uint32_t slot, NodeId self) {
 
 NodeError crash_error(const std::string& node, const std::string& handler,
                       const platform::CrashCause& cause) {
-  return {"no_crash", node + " " + cause.what + cause.place + " in " + handler,
-          handler + " " + cause.what};
+  std::string reason = node + " " + cause.what + cause.place + " in " + handler;
+  if (cause.is_hang) reason += platform::kHangAdvice;
+  return {cause.is_hang ? "no_hang" : "no_crash", reason, handler + " " + cause.what};
 }
 
 #ifndef __wasi__
@@ -153,6 +155,8 @@ void HandlerCall::invoke(std::string_view function, std::string_view argument,
 }
 
 void HandlerCall::boot(const Durable* disk) const {
+  const bool has_limit = source.groups != nullptr && is_of_protocol(*this);
+  platform::limit_handler_calls(has_limit ? source.groups->handler_time() : kForever);
   if (is_of_protocol(*this)) platform::prepare_handler_guard();
   const NodeId self = own_id(*this);
   invoke(disk != nullptr ? "recover" : table.kind(), {},

@@ -1,7 +1,7 @@
 // Calls a node's handlers for timed runs, stepped replays and the model checker.
 //
 // Whatever a protocol's handler throws leaves it as a std::exception, and a crash as a NodeError
-// for `no_crash`. A crash may leave the node's state half written, so it is
+// for `no_crash` or `no_hang`. A crash may leave the node's state half written, so it is
 // replaced by a placeholder.
 #pragma once
 

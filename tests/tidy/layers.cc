@@ -133,7 +133,8 @@ std::optional<std::string> refused_layer(const SourceFile& file, const std::stri
   // A registration reads the entries of ClusterPlan::story. That header does not reach the world.
   if (is_registration(file.path) && header == "sim/story/story.h") return std::nullopt;
   // Its child processes cannot change a run.
-  if ((from == "sim/world" || from == "sim/run") && header == "sim/platform/run_ahead.h")
+  if ((from == "sim/world" || from == "sim/run") &&
+      (header == "sim/platform/run_ahead.h" || header == "sim/platform/watchdog.h"))
     return std::nullopt;
   const bool registers = from == "protocols" || is_registration(file.path);
   if (registers && to.starts_with("protocols/") && is_registration(header)) return std::nullopt;

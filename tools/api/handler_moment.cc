@@ -229,7 +229,7 @@ HandlerFindings find_in_child(const PreparedRun& prepared, NodeId node,
     platform::become_worker(shared.last_of_any_node);
     platform::record_handlers();
     HandlerFinder(node, event, shared).find(prepared, [&] {
-      has_no_end ? expect_progress() : platform::reset_watchdog(seconds(60), seconds(600));
+      has_no_end ? expect_progress() : platform::expect_progress_within(seconds(600));
     });
   };
   HandlerFindings out;

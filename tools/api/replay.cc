@@ -5,6 +5,7 @@
 #include "sim/check/conclusion/rules.h"
 #include "sim/explore/campaign/execute.h"
 #include "sim/explore/campaign/lost_run.h"
+#include "sim/platform/run_ahead.h"
 #include "sim/run/engine_version.h"
 #include "tools/api/replay_steps.h"
 #include "tools/api/run_steps.h"
@@ -77,6 +78,7 @@ ReplayOutcome replay(const Registry& registry, const Scenario& repro,
                      const ReplayOptions& options) {
   const PreparedRun prepared = prepare(registry, repro);
   const Repro saved = read_repro(prepared.scenario);
+  if (saved.property == kNoHang && !is_lost(saved)) platform::expect_handler_crashes();
   const std::string processor = other_processor(registry, prepared.scenario);
   ProgramLauncher* launcher = launcher_of(registry, prepared.scenario.protocol);
   if (launcher != nullptr) warn_of_other_selection(prepared.scenario, *launcher);

@@ -140,6 +140,7 @@ std::vector<SeedsOutcome> run_planned_seeds(const Registry& registry,
   series.stop = [&] {
     return control.stopped() || plan.time.has_ended(TimeLimit::Work::begun_runs);
   };
+  series.awaits_calls = [&] { return !control.stopped(); };
   series.on_abandoned = [&](uint64_t i) {
     if (plan.on_abandoned && !control.stopped()) plan.on_abandoned(seeds.first + i % each);
   };

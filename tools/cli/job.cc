@@ -2,7 +2,9 @@
 
 #include <ordain/load.h>
 
+#include <csignal>
 #include <random>
+#include <utility>
 
 #include "sim/core/program.h"
 #include "sim/platform/run_ahead.h"
@@ -35,11 +37,20 @@ int Job::print(const Report& report) {
   return status;
 }
 
-// Each death leads to a more careful execution, so there are at most three.
+// Each death leads to a more careful execution, so there are at most four.
 void Job::checkpoint() {
   if (!platform::is_supervised()) return;
   if (!platform::can_execute_again()) platform::expect_handler_crashes();
+  bool is_interrupted = false;
   while (const std::optional<platform::Death> death = platform::fork_supervised()) {
+    if (death->is_interrupted) {
+      // A search precedes its own checkpoint, so a further child can report what it has found.
+      if (sets_own_checkpoint_ && !death->has_reported && !std::exchange(is_interrupted, true))
+        continue;
+      if (!first_death_ || first_death_->has_found_failure) throw Interrupted{};
+      first_death_->is_interrupted = true;
+      throw platform::Death(*first_death_);
+    }
     if (death->has_reported) throw platform::Death(*death);
     if (death->user_code.empty() && !platform::expects_handler_crashes()) {
       first_death_ = death;
@@ -50,6 +61,7 @@ void Job::checkpoint() {
       throw platform::Death(*death);
     }
   }
+  if (is_interrupted) std::raise(SIGTERM);
 }
 
 // The crash fails the command, unless that would hide another failure.
@@ -72,7 +84,8 @@ int Job::finish() {
     else if (first_death_ && !platform::has_repeated_crash())
       report = with_unrepeated_crash(std::move(report), *first_death_);
   } catch (const platform::Death& death) {
-    report = death.has_reported ? crash_report(output, death) : report_crash(death);
+    const bool is_final = death.has_reported || death.is_interrupted || death.has_hung;
+    report = is_final ? crash_report(output, death) : report_crash(death);
   }
   platform::begin_last_report();
   return print(report);

@@ -113,8 +113,10 @@ int run_command(const std::vector<std::string>& arguments, std::string_view buil
     if (needs_supervision(command)) {
       platform::manage_handler_output(command.output.format != "text");
       // This covers the loading, and reports what the job's own checkpoint does not.
-      if (const auto death = platform::fork_supervised())
+      if (const auto death = platform::fork_supervised()) {
+        if (death->is_interrupted && !death->has_hung) throw Interrupted{};
         return printer.print(crash_report(command.output, *death));
+      }
       if (!platform::is_supervised() && !platform::is_under_debugger())
         platform::expect_handler_crashes();
     }

@@ -7,6 +7,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/campaign/seed_token.h"
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/platform/handler_output.h"
@@ -314,7 +315,8 @@ Report ReplayJob::report_on(const Replayed& replayed) {
 void ReplayJob::open_debugger() const {
   const bool has_programs = program.names_programs();
   const Scenario& loaded = prepared_->scenario;
-  const bool has_no_end = loaded.repro() != nullptr && api::needs_worker(loaded);
+  const bool has_no_end = loaded.repro() != nullptr &&
+                          (api::needs_worker(loaded) || read_repro(loaded).property == kNoHang);
   if (has_no_end && !has_programs && command.state.time) {
     throw InputError("--at", Problem{"", "this run hangs or crashes, so a time may never come", "",
                                      "name an event's number, or leave out --at"});

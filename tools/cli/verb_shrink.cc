@@ -6,6 +6,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/shrink/budget.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/run_bound.h"
@@ -216,7 +217,8 @@ Report ShrinkJob::execute() {
                                       : 0,
                       {[&] { return text_of(*done); }, [&] { return json_of(*done); }});
   if (outcome.recurs || done->error) return out;
-  const bool is_lost_run = failing_.repro() != nullptr && api::needs_worker(failing_);
+  const bool is_lost_run = outcome.violation.property == kNoHang ||
+                           (failing_.repro() != nullptr && api::needs_worker(failing_));
   out.add_error(is_lost_run || is_bound(outcome.violation.property, failing_.nodes)
                     ? outcome.found + ", so it cannot be shrunk"
                     : "the violation does not recur: " + outcome.found);

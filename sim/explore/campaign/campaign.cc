@@ -386,6 +386,7 @@ void Campaign::batch(Track& track, const CampaignTurn& turn) {
     return is_aborted() || limit_.has_ended(TimeLimit::Work::begun_runs) ||
            elapsed_ms() - batch_began_ms_ >= turn.deadline_ms;
   };
+  series.awaits_calls = [&] { return !is_aborted(); };
   series.on_abandoned = [&](uint64_t i) {
     if (!is_aborted()) track.abandoned[runs[i]] = seed_of_unfinished(track, runs[i]);
   };
@@ -466,7 +467,9 @@ RunSummary Campaign::lost(const Track& track, uint64_t index, const WorkResult& 
   const bool first = std::none_of(known.begin(), known.end(), [&](const DistinctFailure& f) {
     return f.violation.fingerprint == out.violations.front().fingerprint;
   });
-  const auto is_late = [this] { return limit_.has_ended(TimeLimit::Work::shrinking); };
+  const auto is_late = [&] {
+    return is_aborted() || (!result.is_of_call && limit_.has_ended(TimeLimit::Work::shrinking));
+  };
   if (first) recover_choices(order(track, index), options_.workers, out, is_late);
   return out;
 }

@@ -5,6 +5,7 @@
 #include "sim/base/quirks/campaigns.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/guided_run.h"
+#include "sim/explore/campaign/time_limit.h"
 #include "sim/platform/platform.h"
 #include "sim/platform/run_ahead.h"
 #include "sim/scenario/prepared_run.h"
@@ -28,8 +29,9 @@ Violation violation_of(const WorkResult& result) {
                                                                                : kNoCrash;
   Report report;
   const bool is_stuck = property == kNoHang && !result.was_advancing;
-  report.violated(property, result.answer + (is_stuck ? ": a handler did not return" : ""), 0,
-                  Time{}, kNoNode, result.signature);
+  std::string reason = result.answer;
+  if (is_stuck) reason += result.is_of_call ? platform::kHangAdvice : ": a step did not end";
+  report.violated(property, reason, 0, Time{}, kNoNode, result.signature);
   return report.violations().front();
 }
 
@@ -137,7 +139,9 @@ Overrides answers_of_lost(const RunOrder& order, WorkerLimits limits) {
 
 void recover_choices(const RunOrder& order, const WorkerLimits& limits, RunSummary& lost,
                      const std::function<bool()>& stop) {
-  const std::vector<WorkResult> results = run_noting_answers(order, limits, stop, lost);
+  const TimeLimit least(milliseconds(300));  // most runs have made all their choices by then
+  const auto ends = [&] { return least.has_ended(TimeLimit::Work::new_runs) && stop && stop(); };
+  const std::vector<WorkResult> results = run_noting_answers(order, limits, ends, lost);
   if (lost.violations.empty() || !is_lost_again(results, order.scenario)) return;
   const Violation again = violation_of(results.front());  // it also names the handler
   if (again.fingerprint == lost.violations.front().fingerprint) lost.violations.front() = again;

@@ -28,9 +28,10 @@ struct RunSeries {
   std::function<bool()> is_done{};                     // asked after a run is counted
   std::function<bool()> stop{};                        // also polled while workers run
   RunPlace place{};                                    // by default, this process
-  // These two are as in PoolTasks: no run but the first begins, and a stop names the begun ones.
+  // These are as in PoolTasks.
   std::function<bool()> is_closing{};
   std::function<void(uint64_t number)> on_abandoned{};
+  std::function<bool()> awaits_calls{};
 };
 
 // Adds each run to its tally. If a run throws, the earlier ones stay counted.

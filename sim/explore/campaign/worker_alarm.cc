@@ -10,6 +10,7 @@
 #include "sim/check/checker_time.h"
 #include "sim/check/lin/deferred_check.h"
 #include "sim/platform/line_counters.h"
+#include "sim/platform/watchdog.h"
 #include "sim/run/export/event_text.h"
 
 namespace ordain {
@@ -25,9 +26,9 @@ timeval timeval_of(Duration time) {
   return out;
 }
 
-void on_first_alarm(int signal) {
+void on_alarm(int signal) {
   is_past_limit = 1;
-  std::signal(signal, SIG_DFL);
+  if (!platform::is_in_limited_call()) std::signal(signal, SIG_DFL);
 }
 
 void suspend_alarm(bool suspends) {
@@ -61,7 +62,7 @@ void start_worker_alarm(Duration limit, WorkerPulse& pulse) {
   is_past_limit = 0;
   step_hook = publish_step;
   check::CheckerTime::on_change = suspend_alarm;
-  std::signal(SIGPROF, on_first_alarm);
+  std::signal(SIGPROF, on_alarm);
   const itimerval alarms{timeval_of(std::max(limit / 4, kShortestHang)), timeval_of(limit)};
   setitimer(ITIMER_PROF, &alarms, nullptr);
 }

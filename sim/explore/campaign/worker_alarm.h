@@ -1,7 +1,7 @@
-// Limits a worker's CPU time for one number, and tells a slow run from a handler that hangs.
+// Limits a worker's CPU time for one number.
 //
-// At the limit, the worker exits before its next step. If that step does not begin within a quarter
-// of the limit, the handler counts as hung, and SIGPROF ends the worker.
+// At the limit, the worker exits before its next step. A handler's call is left to the watchdog.
+// Other code, such as a property, gets a quarter of the limit, and then SIGPROF ends the worker.
 #pragma once
 
 #include <atomic>

@@ -28,6 +28,7 @@
 #include "sim/platform/line_counters.h"
 #include "sim/platform/platform.h"
 #include "sim/platform/run_ahead.h"
+#include "sim/platform/watchdog.h"
 
 namespace ordain {
 namespace {
@@ -90,7 +91,7 @@ class Pool {
     const auto jobs = std::min<uint32_t>({limits_.jobs, tasks_.count, 256});
     for (uint32_t i = 0; i < jobs; ++i) start(workers_.emplace_back(), i);
     while (done_.size() < wanted() && !has_last()) {
-      if (tasks_.stop && tasks_.stop()) {
+      if (tasks_.stop && tasks_.stop() && !awaits_call()) {
         report_abandoned();
         break;
       }
@@ -118,6 +119,8 @@ class Pool {
     std::optional<WorkResult> killed_for;
     uint64_t steps = 0;
     std::chrono::steady_clock::time_point advanced{};  // when `steps` last changed
+    std::optional<uint64_t> steps_at_stop;
+    uint32_t hung_number = kNone;  // that this worker repeats
   };
 
   // The worker begins with the number `retry`, if there is one.
@@ -125,6 +128,7 @@ class Pool {
   [[noreturn]] void serve(const Worker& worker, int pipe) noexcept;  // what escapes is a crash
   uint32_t wanted() const;  // how many numbers are to be done
   uint32_t take_number();   // in a worker; returns kNone if there is no more work
+  bool awaits_call();
   void report_abandoned() const;
   bool has_last();
   void pass_on_results();
@@ -161,6 +165,20 @@ uint32_t Pool::take_number() {
   return kNone;
 }
 
+bool Pool::awaits_call() {
+  if (!tasks_.awaits_calls || !tasks_.awaits_calls()) return false;
+  bool out = false;
+  for (Worker& worker : workers_) {
+    const uint32_t number = shared_->at[worker.slot];
+    if (worker.pid <= 0 || number == kNone) continue;
+    const uint64_t steps = shared_->pulses[worker.slot].steps;
+    if (!worker.steps_at_stop) worker.steps_at_stop = steps;
+    out |= number == worker.hung_number ||
+           (steps == worker.steps_at_stop && shared_->handlers[worker.slot].is_in_long_call);
+  }
+  return out;
+}
+
 void Pool::report_abandoned() const {
   const uint32_t begun = shared_->next;
   for (uint32_t number = 0; tasks_.on_abandoned && number < begun; ++number) {
@@ -187,6 +205,7 @@ void Pool::start(Worker& worker, uint32_t slot, uint32_t retry) {
   const std::array<int, 2> pipe = platform::make_pipe();
   worker = {};
   worker.slot = slot;
+  if (retry != kNone && shared_->handlers[slot].has_hung) worker.hung_number = retry;
   worker.complaints = platform::make_anonymous_file();
   shared_->at[slot] = retry;
   shared_->pulses[slot].left_at_limit = false;
@@ -217,6 +236,7 @@ void Pool::serve(const Worker& worker, int pipe) noexcept {
   });
   dup2(worker.complaints, STDERR_FILENO);
   platform::become_worker(shared_->handlers[worker.slot]);
+  platform::start_watchdog();
   const bool repeats_crash = crashes_.contains(shared_->at[worker.slot]);
   if (repeats_crash) platform::expect_handler_crashes();
   // Losing a run twice is costly, so the next runs do not risk it. But a crash must happen again.
@@ -321,6 +341,8 @@ void Pool::miss_nobody() {
 WorkResult Pool::death_of(const Worker& worker, int status) const {
   const WorkerPulse& pulse = shared_->pulses[worker.slot];
   const int signal = WIFSIGNALED(status) ? WTERMSIG(status) : 0;
+  if (shared_->handlers[worker.slot].has_hung)
+    return {.end = WorkResult::End::hung, .answer = "a handler hangs", .is_of_call = true};
   if (pulse.left_at_limit) return slow_work(limits_.time, pulse);
   if (worker.killed_for) {
     const auto idle = std::chrono::steady_clock::now() - worker.advanced;

@@ -32,6 +32,7 @@ struct WorkResult {
   bool was_advancing = false;  // if `hung`: its run was slow, but its handlers kept returning
   std::string progress{};      // of such a run, in words
   std::string signature{};     // if `crashed`: tells its causes apart
+  bool is_of_call = false;     // if `hung`: a handler has exceeded its own limit
 };
 
 struct PoolTasks {
@@ -47,6 +48,8 @@ struct PoolTasks {
   std::function<bool()> is_closing{};
   // Receives each number that was in progress when `stop` ended the work.
   std::function<void(uint32_t number)> on_abandoned{};
+  // While this is true, `stop` waits until each long handler call has returned or counts as hung.
+  std::function<bool()> awaits_calls{};
 };
 
 // The results in the order of their numbers: all of them, or those that there were when it was

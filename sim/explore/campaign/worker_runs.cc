@@ -41,6 +41,7 @@ class WorkerBatch {
     out.work = [this](uint32_t i) { return options_.lost ? answer(i) : answer_or_nothing(i); };
     out.stop = series_.stop;
     out.is_closing = series_.is_closing;
+    out.awaits_calls = series_.awaits_calls;
     if (series_.on_abandoned) {
       out.on_abandoned = [this](uint32_t i) { series_.on_abandoned(first_ + i); };
     }
@@ -70,6 +71,7 @@ class WorkerBatch {
 
   // A crash counts even if it needs the earlier runs of its worker.
   SeriesRun repeat_here(uint32_t i, const WorkResult& result) const {
+    if (result.is_of_call) platform::expect_handler_crashes();
     SeriesRun out = series_.make(first_ + i);
     if (result.end == WorkResult::End::crashed && out.summary.violations.empty()) {
       out.summary.verdict = Verdict::violation;

@@ -212,6 +212,7 @@ void Search::found(const Violation& violation, uint32_t parent, const ExploreSte
   }
   result_.violations.push_back(std::move(out));
   if (violation.property == kNoCrash) result_.cut = CutBy::violation;  // memory may be corrupt
+  if (violation.property == kNoHang) result_.cut = CutBy::violation;   // each takes seconds
 }
 
 // Whether anything follows from the state that the search has not met.

@@ -365,6 +365,11 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
       run(spec, failing.seed, {.record_history = has_programs(failing, registry)}));
   const Violation* violation = violation_of(failing, found, out);
   if (violation == nullptr) return out;
+  if (violation->property == kNoHang) {  // each candidate would take seconds
+    out.violation = *violation;
+    out.found = "a handler of this run hangs";
+    return out;
+  }
   // In a smaller run, correct code may miss a bound, and broken code may keep it.
   if (is_bound(violation->property, failing.nodes)) {
     out.violation = *violation;
@@ -437,7 +442,7 @@ ShrinkOutcome shrink_prepared(const Scenario& failing, const Registry& registry,
                               const ShrinkOptions& options) {
   const Scenario drawn = with_kept_faults_listed(failing);
   if (!has_programs(failing, registry)) {
-    if (failing.repro() != nullptr && read_repro(failing).property == kNoCrash)
+    if (failing.repro() != nullptr && is_lost(read_repro(failing).property))
       platform::expect_handler_crashes();
     const platform::RunAheadScope scope;
     ShrinkOptions own = options;

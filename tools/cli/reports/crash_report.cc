@@ -9,7 +9,10 @@ namespace ordain::cli {
 std::string crash_reason(const platform::Death& death) {
   const platform::HandlerRecord& last = death.handlers;
   if (!death.user_code.empty()) return death.user_code + " " + death.cause;
-  if (last.is_running) return last.node.str() + " " + death.cause + " in " + last.handler.str();
+  const std::string advice(death.has_hung ? platform::kHangAdvice : "");
+  if (last.is_running)
+    return last.node.str() + " " + death.cause + " in " + last.handler.str() + advice;
+  if (death.has_hung) return "a handler " + death.cause + advice;
   return "the process " + death.cause + " outside a handler" +
          (last.handler.empty()
               ? ""
@@ -29,11 +32,12 @@ Report crash_report(const OutputOptions& output, const platform::Death& death) {
     out.add_error("not all files are written, because " + reason);
     return out;
   }
-  Conclusion ended{"no_crash is violated"};
-  ended.add({VerdictRule::properties, reason, 1, 0, std::string(kNoCrash)});
+  const std::string property(death.has_hung ? kNoHang : kNoCrash);
+  Conclusion ended{property + " is violated"};
+  ended.add({VerdictRule::properties, reason, 1, 0, property});
   const Palette palette = output.palette();
   const auto text = [&] {
-    return result_line(ended, palette) + labelled(palette, "violated", "no_crash: " + reason) +
+    return result_line(ended, palette) + labelled(palette, "violated", property + ": " + reason) +
            labelled(palette, "hint", "To find the line, run this command in a debugger.");
   };
   const auto members = [&](JsonWriter& json) { ended.write_members(json); };
