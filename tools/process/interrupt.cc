@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "sim/base/strings.h"
+#include "sim/platform/supervisor.h"
 #include "tools/process/run_deadline.h"
 
 namespace ordain {
@@ -20,12 +21,17 @@ namespace {
 volatile std::sig_atomic_t pressed = 0;
 bool catches_all = false;
 std::atomic<const char*> deadline_message = nullptr;  // null: there is no deadline
+struct FirstInterrupt {
+  std::atomic<std::chrono::steady_clock::time_point> time{};
+  std::atomic<int> ticks = 0;  // of the deadline's timer
+};
+FirstInterrupt first_interrupt;
 std::function<void()> heartbeat_listener;
 const pid_t kMainProcess = ::getpid();
 const std::thread::id kMainThread = std::this_thread::get_id();
 
 void set_deadline_timer(suseconds_t microseconds) {
-  const itimerval setting{{}, {0, microseconds}};
+  const itimerval setting{{0, microseconds}, {0, microseconds}};
   ::setitimer(ITIMER_REAL, &setting, nullptr);
 }
 
@@ -33,20 +39,33 @@ void cancel_deadline() {
   if (deadline_message.exchange(nullptr) != nullptr && pressed != 0) set_deadline_timer(0);
 }
 
-// The first signal starts the timer, and the timer's own signal ends the process.
+// The first signal starts the timer, and the timer's own signals end the process. They are several,
+// so that a process that has waited for a processor can still notice the interrupt.
 void enforce_deadline(int signal) {
-  constexpr suseconds_t kDeadline = 800'000;
+  constexpr suseconds_t kTick = 100'000;
+  constexpr int kTicks = 8;
   const char* message = deadline_message;
-  if (message == nullptr || ::getpid() != kMainProcess) return;
-  if (pressed == 0) return set_deadline_timer(kDeadline);
-  if (signal != SIGALRM) return;
+  if (message == nullptr || (catches_all && ::getpid() != kMainProcess)) return;
+  if (pressed == 0) return set_deadline_timer(kTick);
+  if (signal != SIGALRM || ++first_interrupt.ticks < kTicks) return;
+  if (platform::is_supervised()) ::_exit(kInterruptedStatus);  // the parent reports it
   [[maybe_unused]] const ssize_t written = ::write(STDERR_FILENO, message, std::strlen(message));
   ::_exit(kInterruptedStatus);
 }
 
+// `timeout` sends its signal twice, and a supervisor passes on what its child has also received.
 void on_interrupt(int signal) {
-  pressed = 1;
-  if (signal == SIGINT) std::signal(signal, SIG_DFL);  // `timeout` sends its signal twice
+  constexpr std::chrono::seconds kSameInterrupt{1};
+  const auto now = std::chrono::steady_clock::now();
+  if (pressed == 0) {
+    first_interrupt.time = now;
+    std::signal(SIGALRM, enforce_deadline);
+    enforce_deadline(signal);
+    pressed = 1;
+  } else if (signal == SIGINT && now - first_interrupt.time.load() > kSameInterrupt) {
+    std::signal(signal, SIG_DFL);
+    std::raise(signal);
+  }
 }
 
 // The program cannot go on after a fault of its own, but it can if kill(1) sent the same signal.
@@ -70,6 +89,7 @@ bool is_crash_signal(int signal) {
 
 void catch_interrupts() {
   if (catches_all) return;
+  if (pressed == 0) deadline_message = "interrupted\n";
   std::signal(SIGINT, on_interrupt);
   std::signal(SIGTERM, on_interrupt);
 }
@@ -103,7 +123,7 @@ InterruptDeadline::~InterruptDeadline() { cancel_deadline(); }
 
 void catch_all_signals() {
   constexpr std::array kHarmless{SIGCHLD, SIGCONT, SIGTSTP, SIGTTIN, SIGTTOU, SIGURG, SIGWINCH};
-  catches_all = true;
+  if (!std::exchange(catches_all, true)) cancel_deadline();
   std::signal(SIGXFSZ, on_failed_write);
   struct sigaction action {};
   action.sa_sigaction = on_any_signal;

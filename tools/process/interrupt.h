@@ -14,7 +14,8 @@ inline constexpr int kInterruptedStatus = 130;
 // Returns whether a program's own fault raises this signal.
 bool is_crash_signal(int signal);
 
-void catch_interrupts();  // a second Ctrl-C ends the program at once
+// An interrupt that stays unnoticed for 0.8 s ends the process, and so does a later Ctrl-C.
+void catch_interrupts();
 bool interrupted();
 
 // For work that must clean up: treats every signal that would end the program as an interrupt,
