@@ -115,6 +115,7 @@
 //   cluster_settings             The keys that single servers may not override: {"key"}.
 //   initial                      A register's value before its first write; default: nil.
 //   eventually_consistent        Histories need not be linearizable.
+//   handler_time                 The CPU time after which a call violates no_hang; default: 5s.
 //   uses_project_scenarios       `fuzz NAME` runs all its swarms and scenarios in scenarios/.
 //   coverage_exceptions          `fuzz NAME` is undecided if a message, timer, fact, probe or
 //   record
