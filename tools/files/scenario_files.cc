@@ -12,10 +12,10 @@ namespace {
 namespace fs = std::filesystem;
 
 const char kSchema[] = "scenario.schema.json";
+const char kBundledMarker[] = "raft/swarm_all.json";
 
-std::string scenarios_folder_with(const char* marker) {
+std::string scenarios_near_program(const char* marker) {
   std::error_code error;
-  if (fs::exists(fs::path("scenarios") / marker, error)) return "scenarios";
   fs::path at = fs::path(platform::own_executable()).parent_path();
   for (; !at.empty(); at = at.parent_path()) {
     for (const fs::path& folder : {at / "scenarios", at / "share/ordain/scenarios"}) {
@@ -26,19 +26,37 @@ std::string scenarios_folder_with(const char* marker) {
   return {};
 }
 
+std::string scenarios_folder_with(const char* marker) {
+  std::error_code error;
+  if (fs::exists(fs::path("scenarios") / marker, error)) return "scenarios";
+  return scenarios_near_program(marker);
+}
+
+std::string scenarios_of_library() {
+  if (data_folder().empty()) return {};
+  std::error_code error;
+  for (const char* place : {"/scenarios", "/../scenarios"}) {
+    const fs::path folder = fs::path(data_folder() + place).lexically_normal();
+    if (fs::exists(folder / kBundledMarker, error)) return folder.string();
+  }
+  return {};
+}
+
 }  // namespace
 
 std::string scenarios_folder() { return scenarios_folder_with(kSchema); }
 
 std::string bundled_folder() {
-  constexpr const char* kMarker = "raft/swarm_all.json";
-  if (data_folder().empty()) return scenarios_folder_with(kMarker);
+  const std::string folder = scenarios_of_library();
+  return folder.empty() ? scenarios_folder_with(kBundledMarker) : folder;
+}
+
+std::string installation_folder() {
+  std::string found = scenarios_of_library();
+  if (found.empty()) found = scenarios_near_program(kBundledMarker);
   std::error_code error;
-  for (const char* place : {"/scenarios", "/../scenarios"}) {
-    const fs::path folder = fs::path(data_folder() + place).lexically_normal();
-    if (fs::exists(folder / kMarker, error)) return folder.string();
-  }
-  return scenarios_folder_with(kMarker);
+  const fs::path folder = fs::canonical(found, error);
+  return folder.string().ends_with("/share/ordain/scenarios") ? folder.parent_path() : folder;
 }
 
 std::string project_scenarios_folder() { return scenarios_folder_with("swarm.json"); }

@@ -12,6 +12,10 @@ std::string scenarios_folder();  // empty where there is none
 // Returns the folder of the bundled scenarios, even in a project that has its own; "" if none.
 std::string bundled_folder();
 
+// Returns the real path of the package's share/ordain, or of the source tree's scenarios; "" if
+// there is none. Unlike bundled_folder(), it is never a copy in the working directory.
+std::string installation_folder();
+
 // Returns the folder of a user's project, which has the file swarm.json; "" if there is none.
 std::string project_scenarios_folder();
 

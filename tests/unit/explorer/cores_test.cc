@@ -33,7 +33,7 @@ class CoresTest : public testing::Test {
     out.method = method;
     out.target = target;
     out.host = "127.0.0.1:8090";
-    out.from_here = true;
+    out.from_this_user = true;
     out.body = body;
     return out;
   }
@@ -79,7 +79,7 @@ TEST_F(CoresTest, TheCoreThatWasAskedLeastLatelyMakesRoom) {
 TEST_F(CoresTest, OthersAreNotSimulatedForNorIsAPageThatCanDoItItself) {
   Site own = site(true);
   Request stranger = request("POST", "/cores/1", open(1));
-  stranger.from_here = false;
+  stranger.from_this_user = false;
   EXPECT_EQ(own.answer(stranger).status, 403);
   Site plain = site(false);
   EXPECT_EQ(plain.answer(request("POST", "/cores/1", open(1))).status, 405);

@@ -13,7 +13,7 @@ Request local_request(const std::string& host, const std::string& origin = "") {
   out.host = host;
   out.origin = origin;
   out.port = 8090;
-  out.from_here = true;
+  out.from_this_user = true;
   return out;
 }
 
@@ -63,7 +63,7 @@ TEST(HostGuard, ALocalPeerIsTheOwnerOnlyWithoutSignsOfAProxy) {
 TEST(HostGuard, TheTokenBecomesACookieAndLeavesTheAddress) {
   const Guard guard({.token = "abc"});
   Request request = local_request("localhost:9000");
-  request.from_here = false;
+  request.from_this_user = false;
   request.target = "/?token=abd";
   EXPECT_EQ(guard.intercept(request).value_or(Reply{}).status, 403);
   request.target = "/?token=abc&theme=dark";

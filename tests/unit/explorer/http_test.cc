@@ -68,7 +68,7 @@ class Http : public testing::Test {
             [](const Request& request) {
               if (request.target == "/trouble") throw std::runtime_error("a trouble");
               return Reply{200, "text/plain", request.method + " " + request.body, "\"7\"",
-                           request.from_here};
+                           request.from_this_user};
             },
             kLimits),
         thread_([this] { server_.run(); }) {}

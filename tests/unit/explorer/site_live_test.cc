@@ -41,14 +41,14 @@ class SiteLive : public testing::Test {
   }
 
   Reply ask(const std::string& method, const std::string& target, const std::string& body = "",
-            const std::string& origin = "", bool from_here = true) {
+            const std::string& origin = "", bool from_this_user = true) {
     Request out;
     out.method = method;
     out.target = target;
     out.host = "127.0.0.1:8090";
     out.origin = origin;
     out.body = body;
-    out.from_here = from_here;
+    out.from_this_user = from_this_user;
     return site_->answer(out);
   }
   Reply begin() {

@@ -52,7 +52,7 @@ class SiteTest : public testing::Test {
     out.method = method;
     out.target = target;
     out.host = kHost;
-    out.from_here = true;
+    out.from_this_user = true;
     return out;
   }
   // A failure as a campaign saves it, so many seconds ago.
@@ -147,7 +147,7 @@ TEST_F(SiteTest, ShowsFindingsToItsOwnMachineAlone) {
   fs::create_symlink(folder_.path("secret.json"), folder_.path("findings/link.json"));
   EXPECT_EQ(get("/findings/link.json").status, 404);
   Request other = request("GET", "/findings/a.json");
-  other.from_here = false;
+  other.from_this_user = false;
   EXPECT_EQ(site_->answer(other).status, 403);
 }
 
@@ -230,21 +230,21 @@ TEST_F(SiteTest, PagesOfOthersAreNotAnswered) {
 TEST_F(SiteTest, OthersOnTheNetworkOnlyRead) {
   for (const auto& [method, target] : {std::pair{"PUT", "/scenarios/x.json"}, {"POST", "/tasks"}}) {
     Request asked = request(method, target);
-    asked.from_here = false;
+    asked.from_this_user = false;
     asked.if_none_match = "*";
     asked.body = kPing;
     EXPECT_EQ(site_->answer(asked).status, 403);
   }
   Request asked = request("GET", "/scenarios/ping/a.json");
   EXPECT_TRUE(site_->answer(asked).serves);
-  asked.from_here = false;
+  asked.from_this_user = false;
   EXPECT_EQ(site_->answer(asked).status, 200);
   EXPECT_FALSE(site_->answer(asked).serves);
 }
 
 TEST_F(SiteTest, TheTokenMakesARemoteUserTheOwner) {
   Request asked = request("PUT", "/scenarios/x.json");
-  asked.from_here = false;
+  asked.from_this_user = false;
   asked.if_none_match = "*";
   asked.body = kPing;
   asked.cookies = "ordain-8090=t0ken";

@@ -75,8 +75,8 @@ std::string lesson_called(const Registry& registry, const std::string& word) {
 
 ServeTarget serve_target(const Registry& registry, const std::string& word) {
   std::error_code error;
+  if (word.empty() && fs::is_directory("scenarios", error)) return {"scenarios"};
   if (word.empty() && scenarios_folder().empty()) {
-    if (fs::is_directory("scenarios", error)) return {"scenarios"};  // a project's has no schema
     throw InputError("serve", Problem{"", "the bundled scenarios were not found", "",
                                       "name a folder of scenarios"});
   }
@@ -91,11 +91,14 @@ ServeTarget serve_target(const Registry& registry, const std::string& word) {
       protocol != nullptr && !all_actions(*protocol).empty()) {
     const Scenario playground =
         read_scenario(default_playground(protocol->name, registry), word, registry);
-    return {keep_piped_scenario(playground), "#/play?system=" + protocol->name};
+    return {keep_piped_scenario(playground), "#/play?system=" + protocol->name, "", true};
   }
   const NamedScenario named = find_named_scenario(registry, word);
-  if (named.files.empty() || bundled.empty() || !named.files.front().starts_with(bundled + "/"))
-    return single_file_target(registry, keep_piped_scenario(api::load(registry, word)));
+  if (named.files.empty() || bundled.empty() || !named.files.front().starts_with(bundled + "/")) {
+    ServeTarget out = single_file_target(registry, keep_piped_scenario(api::load(registry, word)));
+    out.is_temporary = true;
+    return out;
+  }
   return {bundled, run_fragment(named.files.front().substr(bundled.size() + 1))};
 }
 

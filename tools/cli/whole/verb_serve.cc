@@ -126,11 +126,13 @@ void ServeCommand::serve(Printer& printer, const std::string& page, ServeTarget 
   if (!page.empty()) {
     std::error_code ignored;
     site.emplace(
-        explorer::Site::Options{page, scenarios, platform::own_executable(), "",
-                                runs_program || simulates_on_server(scenarios),
-                                api::ReproOptions().folder, options_for_jobs(program), access,
-                                std::filesystem::equivalent(scenarios, bundled_folder(), ignored),
-                                own_program},
+        explorer::Site::Options{
+            page, scenarios, platform::own_executable(), "",
+            runs_program || simulates_on_server(scenarios), api::ReproOptions().folder,
+            options_for_jobs(program), access,
+            std::filesystem::equivalent(scenarios, bundled_folder(), ignored), own_program,
+            installation_folder(), served.is_temporary,
+            allowed_hosts.empty() && (address.starts_with("127.") || address == "::1")},
         registry);
   }
   const auto answer = [&](const explorer::Request& request) {
@@ -144,7 +146,7 @@ void ServeCommand::serve(Printer& printer, const std::string& page, ServeTarget 
   if (site) {
     text = server_url(address, server.port()) + served.fragment + " serves " + scenarios +
            "; press Ctrl-C to stop\nTo save and start jobs" +
-           (allowed_hosts.empty() ? " through Docker or a proxy" : "") +
+           (allowed_hosts.empty() ? " as another user, or through Docker or a proxy" : "") +
            ", open this private address:\n" + server_url(local, server.port()) +
            "?token=" + access.token + served.fragment + "\n";
   }
@@ -204,7 +206,7 @@ void add_serve_verb(Parser& parser) {
   verb.footer(kServeNotes);
   verb.add_option("WHAT", command.folder,
                   "a system, a lesson's name, a scenario, a repro, a lab or a folder; default: "
-                  "the lab in this folder, or ./scenarios")
+                  "the lab in this folder, ./scenarios, or the bundled scenarios")
       ->option_text(" ");
   verb.add_option("--port,-p", command.port,
                   "the port, or 0 for any free one; default: " + std::to_string(kPort))

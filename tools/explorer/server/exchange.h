@@ -18,9 +18,9 @@ struct Request {
   std::string if_match;       // the version that a change was made to
   std::string if_none_match;  // the version that is known; "*": any
   std::string body;
-  bool from_here = false;  // the connection comes from this machine
-  bool forwarded = false;  // it has a header that proxies add
-  uint16_t port = 0;       // on which it arrived
+  bool from_this_user = false;  // the peer is on this machine, and has the server's user id
+  bool forwarded = false;       // it has a header that proxies add
+  uint16_t port = 0;            // on which it arrived
   std::string cookies{};
   std::string authorization{};
 };

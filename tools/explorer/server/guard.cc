@@ -126,7 +126,7 @@ bool Guard::is_owner(const Request& request) const {
   const HostAndPort host(request.host);
   const bool names_this_port =
       (host.port.empty() ? "80" : host.port) == std::to_string(request.port);
-  return request.from_here && !request.forwarded && access_.allowed_hosts.empty() &&
+  return request.from_this_user && !request.forwarded && access_.allowed_hosts.empty() &&
          (host.is_loopback() || names_this_port);
 }
 

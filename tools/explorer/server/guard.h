@@ -3,8 +3,8 @@
 // A page of another site in the same browser can send requests here, and can even point its own
 // name at this machine (DNS rebinding). It cannot forge the Host and Origin headers.
 //
-// The owner presents the token, or connects directly from this machine. A proxy's clients also seem
-// to connect from here, so any sign of a proxy makes the token necessary.
+// The owner presents the token, or connects directly with the server's user id. That user may also
+// run a proxy for others, so any sign of a proxy makes the token necessary.
 #pragma once
 
 #include <optional>

@@ -16,6 +16,7 @@
 #include <optional>
 
 #include "sim/base/error.h"
+#include "tools/explorer/server/peer_user.h"
 
 namespace ordain::explorer {
 
@@ -45,7 +46,7 @@ constexpr const char* kSandboxPolicy =
 
 using Message = http::request<http::string_body>;
 
-Request request_of(Message&& message, const tcp::endpoint& peer, const tcp::endpoint& here) {
+Request request_of(Message&& message, uint16_t port, bool from_this_user) {
   const auto header = [&](http::field name) { return std::string(message[name]); };
   Request out;
   out.method = std::string(message.method_string());
@@ -56,12 +57,12 @@ Request request_of(Message&& message, const tcp::endpoint& peer, const tcp::endp
   out.if_none_match = header(http::field::if_none_match);
   out.cookies = header(http::field::cookie);
   out.authorization = header(http::field::authorization);
-  out.port = here.port();
+  out.port = port;
   for (const char* name : {"Forwarded", "Via", "X-Forwarded-For", "X-Forwarded-Host",
                            "X-Forwarded-Proto", "X-Real-IP"}) {
     out.forwarded = out.forwarded || message.count(name) > 0;
   }
-  out.from_here = peer.address().is_loopback() || peer.address() == here.address();
+  out.from_this_user = from_this_user;
   out.body = std::move(message.body());
   return out;
 }
@@ -125,10 +126,9 @@ class Connection : public std::enable_shared_from_this<Connection> {
     keep_alive_ = parser_->get().keep_alive();
     version_ = parser_->get().version();
     error_code gone;
-    const tcp::endpoint peer = stream_.socket().remote_endpoint(gone);
     const tcp::endpoint here = stream_.socket().local_endpoint(gone);
     if (gone) return;
-    respond([&] { return answer_(request_of(parser_->release(), peer, here)); });
+    respond([&] { return answer_(request_of(parser_->release(), here.port(), from_this_user_)); });
   }
 
   void respond(const std::function<Reply()>& make) {
@@ -198,6 +198,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   }
 
   beast::tcp_stream stream_;
+  bool from_this_user_ = is_peer_this_user(stream_.socket().native_handle());
   beast::flat_buffer buffer_;
   std::optional<http::request_parser<http::string_body>> parser_;
   const HttpServer::Answer& answer_;

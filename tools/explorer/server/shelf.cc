@@ -78,6 +78,12 @@ Shelf::Shelf(const fs::path& root, const Registry* registry)
       folder_(only_file_.empty() ? root : fs::canonical(root).parent_path()),
       registry_(registry) {}
 
+Shelf Shelf::of_working_directory(const Registry* registry) {
+  Shelf out(".", registry);
+  out.lists_subfolders_ = false;
+  return out;
+}
+
 std::optional<std::string> Shelf::text(const std::string& file) const {
   const std::optional<std::string> written = folder_.read_text(file);
   return written ? completed(*written, file) : written;
@@ -107,6 +113,7 @@ std::vector<std::string> Shelf::candidates() const {
   std::error_code error;
   fs::recursive_directory_iterator at(folder_.root(), error);
   for (; !error && at != fs::recursive_directory_iterator(); at.increment(error)) {
+    if (!lists_subfolders_) at.disable_recursion_pending();
     const fs::path name = at->path().filename();
     if (name.string().starts_with('.') || name == "node-files") {  // those of a tested program
       at.disable_recursion_pending();

@@ -17,6 +17,9 @@ class Shelf {
   // lab's scenarios are served with the keys that they take from their lab. Throws InputError.
   explicit Shelf(const std::filesystem::path& root, const Registry* registry = nullptr);
 
+  // Lists no subfolders, because a working directory can be as large as a home directory.
+  static Shelf of_working_directory(const Registry* registry);
+
   const Folder& folder() const { return folder_; }
   // Of each scenario: file, name, about, protocol and what it expects, as a JSON list.
   std::string index();
@@ -42,6 +45,7 @@ class Shelf {
   std::set<std::string> documents(const std::vector<std::string>& candidates) const;
 
   std::string only_file_;  // "" for a whole folder
+  bool lists_subfolders_ = true;
   Folder folder_;
   const Registry* registry_;
   std::map<std::string, Known> known_;

@@ -8,11 +8,13 @@
 #include "sim/scenario/json_reader.h"
 #include "tools/explorer/failure.h"
 #include "tools/explorer/server/course.h"
+#include "tools/process/lies_in.h"
 
 namespace ordain::explorer {
 namespace {
 
 constexpr std::string_view kScenarios = "scenarios/";
+constexpr std::string_view kSaved = "saved/";
 constexpr std::string_view kFindings = "findings/";
 constexpr std::string_view kTasks = "tasks";
 constexpr std::string_view kTold = "/told/";
@@ -75,19 +77,39 @@ Site::Site(const Options& options, const Registry& registry)
       findings_(options.findings),
       work_(options.program, registry, options.program_options, options.served_program),
       is_bundled_(options.is_bundled),
-      program_json_(options.served_program ? options.served_program->json() : "null") {
+      program_json_(options.served_program ? options.served_program->json() : "null"),
+      installation_(options.installation),
+      is_private_(options.is_private && !is_installed(shelf_.folder().root())) {
   if (options.own_protocols) cores_.emplace(registry, options.served_program);
+  if (options.is_temporary || is_installed(shelf_.folder().root()))
+    saved_ = Shelf::of_working_directory(options.served_program ? &registry : nullptr);
+}
+
+bool Site::is_installed(const std::filesystem::path& path) const {
+  std::error_code error;
+  return !installation_.empty() &&
+         lies_in(installation_, std::filesystem::weakly_canonical(path, error));
 }
 
 Reply Site::start(const Request& request) {
   if (const std::optional<Reply> early = guard_.intercept(request)) return *early;
+  if (is_private_ && !request.from_this_user && !guard_.is_owner(request))
+    return owner_only("read these scenarios");
   const std::optional<std::string> path = path_of(request.target);
   if (!path) return failed(404, "not found");
   if (*path == kTasks || path->starts_with("tasks/")) return work(*path, request);
   if (cores_ && path->starts_with(kCores)) return simulate(path->substr(kCores.size()), request);
-  if (request.method == "GET" || request.method == "HEAD") return read(*path, request);
-  const bool saves = request.method == "PUT" && path->starts_with(kScenarios);
-  return saves ? save(path->substr(kScenarios.size()), request) : not_allowed();
+  try {
+    if (request.method == "GET" || request.method == "HEAD") return read(*path, request);
+    if (request.method != "PUT") return not_allowed();
+    if (path->starts_with(kScenarios))
+      return save(shelf_, path->substr(kScenarios.size()), request);
+    if (saved_ && path->starts_with(kSaved))
+      return save(*saved_, path->substr(kSaved.size()), request);
+  } catch (const InputError& error) {
+    return unprocessable(error);
+  }
+  return not_allowed();
 }
 
 Reply Site::read(const std::string& path, const Request& request) {
@@ -106,14 +128,18 @@ Reply Site::read(const std::string& path, const Request& request) {
     text = file == "index.json" ? findings_.index() : findings_.read(file);
   } else if (path == kCoursePage) {
     text = offline_course();
-  } else if (!path.starts_with(kScenarios)) {
-    text = page_.read(path);
-  } else {
-    try {
-      text = shelf_.read(path.substr(kScenarios.size()));
-    } catch (const InputError& error) {
-      return unprocessable(error);
+  } else if (path.starts_with(kSaved)) {
+    if (!guard_.is_owner(request)) return owner_only("see the working directory");
+    const std::string file = path.substr(kSaved.size());
+    if (file == "index.json") {
+      text = saved_ ? saved_->index() : "null";
+    } else if (saved_) {
+      text = saved_->read(file);
     }
+  } else if (path.starts_with(kScenarios)) {
+    text = shelf_.read(path.substr(kScenarios.size()));
+  } else {
+    text = page_.read(path);
   }
   if (!text) return failed(404, "not found: " + path);
   if (cores_ && path == "index.html") say_in_head(*text);
@@ -136,23 +162,23 @@ std::optional<std::string> Site::offline_course() {
 
 // A scenario may have mistakes, as whoever edits it has not finished; what is no JSON at all would
 // be lost to the index.
-Reply Site::save(const std::string& path, const Request& request) {
+Reply Site::save(Shelf& shelf, const std::string& path, const Request& request) {
   if (!guard_.is_owner(request)) return owner_only("save files");
   if (!is_scenario_file(path)) return failed(403, "only scenarios can be saved: NAME.json");
   if (lower_case("/" + path).ends_with("/lab.json"))
     return failed(403, "a page cannot save lab.json, which names a program; choose another name");
-  std::string saved;  // as read() will serve it
-  try {
-    const std::optional<std::string> now = shelf_.text(path);
-    const bool meant = now ? request.if_match == version_of(*now) : request.if_none_match == "*";
-    if (!meant) return failed(412, path + " has changed since you opened it");
-    read_json(request.body, path);
-    saved = shelf_.completed(decode_text(request.body, path), path);
-  } catch (const InputError& error) {
-    return unprocessable(error);
+  if (is_installed(shelf.folder().root() / path)) {
+    return failed(403, path +
+                           " would be inside Ordain's installation; download it, or start `ordain "
+                           "serve` in a folder of your own");
   }
-  if (!shelf_.folder().write(path, request.body)) return failed(403, path + " cannot be written");
-  shelf_.note_saved(path);
+  read_json(request.body, path);
+  const std::string saved = shelf.completed(decode_text(request.body, path), path);  // as served
+  const std::optional<std::string> now = shelf.text(path);
+  if (now && request.if_match != version_of(*now))
+    return failed(412, path + " already exists with other contents");
+  if (!shelf.folder().write(path, request.body)) return failed(403, path + " cannot be written");
+  shelf.note_saved(path);
   return {204, "", "", version_of(saved), true};
 }
 

@@ -5,6 +5,8 @@
 //   GET    /course.html      the page and the folder as one file, as `serve --write` writes it
 //   GET    /scenarios/...    index.json lists them; each is its text, with its version
 //   PUT    /scenarios/...    saves one, unless it has changed since the version that was edited
+//   GET    /saved/...        the same for the working directory, which takes the place of a folder
+//   PUT    /saved/...        that is not the user's; otherwise index.json is null
 //   GET    /folder.json      the path of that folder, for commands; null for the bundled scenarios
 //   GET    /program.json     describes the user's program (served_program.h); null without one
 //   GET    /findings/...     index.json lists what campaigns found; each is a scenario that fails
@@ -38,6 +40,9 @@ class Site {
     Access access = {};       // further names, and the owner's token
     bool is_bundled = false;  // commands name such scenarios without their folder
     std::shared_ptr<ServedProgram> served_program = nullptr;
+    std::filesystem::path installation = {};  // a real path, below which nothing is saved
+    bool is_temporary = false;                // the user would not find `scenarios` again
+    bool is_private = false;                  // other users may not read the user's scenarios
   };
   Site(const Options& options, const Registry& registry);  // throws InputError
 
@@ -48,7 +53,8 @@ class Site {
  private:
   Reply read(const std::string& path, const Request& request);
   std::optional<std::string> offline_course();
-  Reply save(const std::string& path, const Request& request);
+  Reply save(Shelf& shelf, const std::string& path, const Request& request);
+  bool is_installed(const std::filesystem::path& path) const;
   Reply work(const std::string& path, const Request& request);
   Reply simulate(const std::string& path, const Request& request);
 
@@ -60,6 +66,9 @@ class Site {
   std::optional<Cores> cores_;
   bool is_bundled_;
   std::string program_json_;
+  std::filesystem::path installation_;
+  bool is_private_;
+  std::optional<Shelf> saved_;  // the working directory, if `shelf_` is not the user's
 };
 
 std::string type_of(const std::string& path);  // by its ending, as Content-Type has it

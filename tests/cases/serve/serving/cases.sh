@@ -7,6 +7,11 @@ case_owner_and_files() {
   python3 serve.py "$ORDAIN"
 }
 
+# Another user of the machine needs the token, and an edit never reaches the installation.
+case_users_and_installation() {
+  python3 users.py "$ORDAIN"
+}
+
 # A lab's code is built again on request, and only the command line chooses it.
 case_own_program() { # slow
   python3 own_program.py "$ORDAIN"
