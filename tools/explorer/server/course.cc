@@ -1,11 +1,15 @@
 #include "tools/explorer/server/course.h"
 
 #include <filesystem>
+#include <set>
 #include <utility>
 
 #include "sim/base/error.h"
 #include "sim/base/json_writer.h"
+#include "sim/scenario/json_reader.h"
 #include "tools/explorer/lesson/lesson.h"
+#include "tools/files/path_claims.h"
+#include "tools/files/read_file.h"
 
 namespace ordain::explorer {
 namespace {
@@ -50,13 +54,47 @@ std::string link_target(const std::string& path) {
   return out;
 }
 
+// Finds the scenarios that only hidden tests use, in the lab.json of any folder above them.
+class HiddenScenarios {
+ public:
+  bool contains(const std::filesystem::path& file) {
+    const std::filesystem::path real = resolved_path(file);
+    for (std::filesystem::path folder = real; folder.has_filename();) {
+      folder = folder.parent_path();
+      if (folders_.insert(folder).second) add_lab(folder / "lab.json");
+    }
+    return hidden_.contains(real) && !visible_.contains(real);
+  }
+
+ private:
+  void add_lab(const std::filesystem::path& file) {
+    if (std::error_code ignored; !std::filesystem::is_regular_file(file, ignored)) return;
+    const Value lab = read_json(read_text_file(file, kMaxFileBytes), file);
+    const Value* tests = lab.find("tests");
+    if (tests == nullptr) return;
+    for (const Value& test : tests->items) {
+      const Value* visibility = test.find("visibility");
+      auto& list = visibility == nullptr || visibility->text == "visible" ? visible_ : hidden_;
+      for (const char* key : {"/scenario", "/cluster", "/expose/scenario", "/catch/scenario"}) {
+        if (const Value* name = test.at_pointer(key))
+          list.insert(resolved_path(file.parent_path() / name->text));
+      }
+    }
+  }
+
+  std::set<std::filesystem::path> folders_, hidden_, visible_;
+};
+
 }  // namespace
 
 Course read_course(Shelf& shelf) {
-  Course out{shelf.index(), {}};
+  Course out;
+  HiddenScenarios hidden;
   for (const std::string& file : shelf.files()) {
-    out.files[file] = published_text(shelf.folder(), file);
+    if (!hidden.contains(shelf.folder().root() / file))
+      out.files[file] = published_text(shelf.folder(), file);
   }
+  out.index = shelf.index([&](const std::string& file) { return out.files.contains(file); });
   return out;
 }
 

@@ -14,6 +14,7 @@ struct Course {
   std::map<std::string, std::string> files;  // the text for each path
 };
 
+// Omits the scenarios of hidden tests. Throws InputError for a lab.json that cannot be read.
 Course read_course(Shelf& shelf);
 
 // Adds each lesson that lessons/README.md omits to that list, which the home page shows. A static

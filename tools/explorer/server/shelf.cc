@@ -182,10 +182,10 @@ const std::string& Shelf::entry_of(const std::string& file) {
   return known.entry;
 }
 
-std::string Shelf::index() {
+std::string Shelf::index(const std::function<bool(const std::string& file)>& is_wanted) {
   std::string out;
   for (const std::string& file : candidates()) {
-    if (!is_scenario_file(file)) continue;
+    if (!is_scenario_file(file) || (is_wanted && !is_wanted(file))) continue;
     const std::string& entry = entry_of(file);
     if (!entry.empty()) out += (out.empty() ? "" : ",\n") + entry;
   }

@@ -2,6 +2,7 @@
 // next question.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <set>
 #include <vector>
@@ -22,7 +23,7 @@ class Shelf {
 
   const Folder& folder() const { return folder_; }
   // Of each scenario: file, name, about, protocol and what it expects, as a JSON list.
-  std::string index();
+  std::string index(const std::function<bool(const std::string& file)>& is_wanted = {});
   // Returns the published files, sorted: scenarios, lessons, the lessons' README.md and
   // TEACHING.md, and the documents that these link to.
   std::vector<std::string> files() const;
