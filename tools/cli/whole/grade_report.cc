@@ -309,8 +309,7 @@ std::string class_text(const grader::ClassTable& table, const Palette& palette) 
          labelled_command(palette, "table", table.path) +
          (table.earlier.empty() ? "" : labelled_command(palette, "earlier", table.earlier)) +
          (table.kept.empty() ? "" : labelled(palette, "kept", grader::listed_files(table.kept))) +
-         labelled_command(palette, "feedback", folder + "/NAME/" + grader::kFeedbackFile) +
-         (table.blank.practice ? wrapped(palette, practice_note(table.blank)) : "");
+         labelled_command(palette, "feedback", folder + "/NAME/" + grader::kFeedbackFile);
 }
 
 std::string class_json(const grader::Lab& lab, const grader::ClassTable& table) {
@@ -323,7 +322,6 @@ std::string class_json(const grader::Lab& lab, const grader::ClassTable& table) 
   return write_value(Value::object()
                          .with("lab", Value::string(lab.name))
                          .with("max_score", Value::number(hundredths_text(table.blank.max_score())))
-                         .with("practice", Value::boolean(table.blank.practice))
                          .with("table", Value::string(table.path))
                          .with("submissions", std::move(rows))
                          .with("hidden", Value::strings(table.hidden))

@@ -28,7 +28,6 @@ mark, and 4 that some need review.)";
 struct GradeCommand : Command {
   std::string lab;
   grader::GradeOptions grading;
-  std::vector<std::string> hidden;
   uint32_t budget_factor = 1;
   Typed<Duration> time_limit;
   std::string class_folder, gradebook, gradebook_column;
@@ -61,7 +60,8 @@ void add_grade_options(CLI::App& verb, GradeCommand& arguments) {
       "the folder for repros and pages; default: feedback, grades for --class, and none for "
       "Gradescope");
   add("--secret-file", grading.secret_file, "FILE",
-      "the course secret for hidden seeds; default: $ORDAIN_COURSE_SECRET, or a practice secret");
+      "the course secret for hidden seeds; default: $ORDAIN_COURSE_SECRET, or without "
+      "--class a practice secret");
   verb.add_flag("--reveal", grading.reveal, "give full feedback on hidden seeds and tests too");
   verb.add_flag("--no-shrink", grading.examples.no_shrink,
                 "give feedback sooner, on longer runs; the marks are the same");
@@ -70,7 +70,6 @@ void add_grade_options(CLI::App& verb, GradeCommand& arguments) {
       ->check(CLI::Range(1U, grader::kLargestBudgetFactor))
       ->option_text("N");
   add("--user", grading.user, "NAME", "as root, run the program as this user; default: nobody");
-  add("--hide", arguments.hidden, "PATH", "hide this file or folder from the program; repeatable");
   arguments
       .add_time(
           verb, "--time-limit", arguments.time_limit,
@@ -124,7 +123,6 @@ Report grade(const Job& job, GradeCommand& arguments) {
   const ProgramOptions& program = arguments.program;
   options.program = programs::program_command(program.bin, program.arguments, program.environment);
   options.jobs = jobs_or_default(options.jobs);
-  options.program.hidden_paths = arguments.hidden;
   if (arguments.time_limit) options.time_limit = *arguments.time_limit;
   catch_all_signals();  // the launcher has a folder to remove
   survive_failed_writes();

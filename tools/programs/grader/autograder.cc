@@ -102,8 +102,7 @@ void write_autograder(const Lab& lab, const AutograderOptions& options) {
   const std::string secret = read_course_secret(options.secret_file);
   if (secret.empty()) {
     throw InputError("--secret-file",
-                     Problem{"", "the archive needs a course secret", "",
-                             "make one with `head -c 24 /dev/urandom | base64 > secret.txt`"});
+                     Problem{"", "the archive needs a course secret", "", kMakeSecret});
   }
   ZipEntries entries;
   for (ProjectFile& script : embedded_folder("programs/grader/gradescope")) {

@@ -78,11 +78,11 @@ Files cluster_files(const Lab& lab, const LabTest& test) {
 }
 
 LabClusters::LabClusters(const Lab& lab, const std::string& user, std::string submission_folder,
-                         std::vector<std::string> hidden_paths)
+                         View view)
     : lab_(lab),
       account_(student_account(user)),
       submission_folder_(std::move(submission_folder)),
-      hidden_paths_(std::move(hidden_paths)),
+      view_(std::move(view)),
       teachers_(user) {
   Files files;
   for (const LabTest& test : lab.tests) {
@@ -98,16 +98,14 @@ LabClusters::LabClusters(const Lab& lab, const std::string& user, std::string su
   runner::run_as(account_.account,
                  [&] { is_reachable = access(teachers_.folder().c_str(), X_OK) == 0; });
   if (!is_reachable) account_ = {std::nullopt, "no other user can enter the temporary folder"};
-  std::erase_if(hidden_paths_, [&](const std::string& path) {  // such as `--out /tmp`
-    return lies_in(resolved_path(path), submission_folder_);
-  });
+  view_.visible.push_back(teachers_.folder());
 }
 
 void LabClusters::bind(const LabTest& test, const std::shared_ptr<ProgramMeter>& meter) {
   if (registries_.contains(test.cluster)) return;
   clusters::LabBinding how{submission_folder_, teachers_.folder()};
   how.confinement.user = account_.account;
-  how.confinement.hidden_paths = hidden_paths_;
+  view_.confine(how.confinement);
   how.wrap = [&](std::shared_ptr<ProgramLauncher> each) { return metered(std::move(each), meter); };
   Protocol protocol = clusters::bind_lab_cluster(lab_.file(test.cluster), how);
   registries_[test.cluster].add(std::move(protocol));

@@ -28,8 +28,7 @@ Files cluster_files(const Lab& lab, const LabTest& test);
 class LabClusters {
  public:
   // `user` is as for prepare_student_program(). Throws InputError.
-  LabClusters(const Lab& lab, const std::string& user, std::string submission_folder,
-              std::vector<std::string> hidden_paths);
+  LabClusters(const Lab& lab, const std::string& user, std::string submission_folder, View view);
 
   // Throws InputError if a program is missing, or if an `init` command fails.
   void bind(const LabTest& test, const std::shared_ptr<ProgramMeter>& meter);
@@ -41,7 +40,7 @@ class LabClusters {
   const Lab& lab_;
   StudentAccount account_;
   std::string submission_folder_;
-  std::vector<std::string> hidden_paths_;
+  View view_;
   Workspace teachers_;
   std::map<std::string, Registry> registries_;
 };

@@ -1,7 +1,5 @@
 #include "tools/programs/grader/grade.h"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
@@ -9,7 +7,6 @@
 #include "protocols/maelstrom/registration.h"
 #include "sim/base/strings.h"
 #include "sim/core/node_error.h"
-#include "tools/files/path_claims.h"
 #include "tools/files/read_file.h"
 #include "tools/files/warnings.h"
 #include "tools/programs/grader/cluster_tests.h"
@@ -57,21 +54,7 @@ std::vector<GradedTest> selected_tests(const Lab& lab, const GradeOptions& optio
   return out;
 }
 
-std::vector<std::string> paths_to_hide(const Lab& lab, const GradeOptions& options) {
-  std::error_code ignored;
-  std::vector<std::string> hidden = options.program.hidden_paths;
-  for (const LabTest& test : lab.tests) hidden.push_back(lab.file(test.scenario_file));
-  for (const std::string& path : lab.driver_files()) {
-    if (!is_listed(path, lab.given_files)) hidden.push_back(lab.file(path));
-  }
-  if (!options.examples.folder.empty()) hidden.push_back(options.examples.folder);
-  for (const std::string& path : {lab.path, options.secret_file, std::string("/dev/stdout")}) {
-    if (std::filesystem::is_regular_file(path, ignored)) hidden.push_back(resolved_path(path));
-  }
-  return hidden;
-}
-
-StudentProgram start_program(const Lab& lab, const GradeOptions& options) {
+StudentProgram start_program(const Lab& lab, const GradeOptions& options, const View& view) {
   if (options.program.bin.empty()) {
     const Language* language = find_language(lab.language);
     std::string advice = "add --bin " + (language != nullptr ? language->program() : "PROGRAM");
@@ -87,23 +70,15 @@ StudentProgram start_program(const Lab& lab, const GradeOptions& options) {
       !std::filesystem::exists(command.bin, ignored)) {  // PATH would lead to Node.js
     throw InputError("--bin node", Problem{"", "there is no such file", "", "build it first"});
   }
-  command.hidden_paths = paths_to_hide(lab, options);
+  view.confine(command);
   return prepare_student_program(std::move(command), options.user);
 }
 
-std::string isolation_warning(const StudentAccount& user, const std::string& secret_file) {
-  if (!user.why_not_isolated.empty()) {
-    return "the program runs as your own user, so a hostile one might read the secret or the "
-           "hidden tests (" +
-           user.why_not_isolated + ")";
-  }
-  bool is_readable = false;
-  if (!secret_file.empty() && !is_stream(secret_file)) {
-    const std::string path = resolved_path(secret_file);
-    runner::run_as(user.account, [&] { is_readable = access(path.c_str(), R_OK) == 0; });
-  }
-  return is_readable ? "the program's user has permission to read the secret file; run chmod 600"
-                     : "";
+std::string isolation_warning(const std::string& why_not_isolated) {
+  if (why_not_isolated.empty()) return "";
+  return "the program runs as your own user, so a hostile one might read the secret or the "
+         "hidden tests (" +
+         why_not_isolated + ")";
 }
 
 api::Control with_time_limit(const GradeOptions& options) {
@@ -124,8 +99,7 @@ std::unique_ptr<LabClusters> bind_clusters(const Lab& lab, const GradeOptions& o
     throw InputError("--bin", Problem{"", "this lab's cluster files name the program", "",
                                       "leave it out, or use --submission"});
   }
-  auto out = std::make_unique<LabClusters>(lab, options.user, prepared.answers,
-                                           paths_to_hide(lab, options));
+  auto out = std::make_unique<LabClusters>(lab, options.user, prepared.answers, prepared.view);
   try {
     for (const GradedTest& graded : selected_tests(lab, options)) {
       if (!graded.test->cluster.empty()) out->bind(*graded.test, meter);
@@ -156,7 +130,7 @@ Marks grade_prepared(const Registry& registry, const Lab& lab, const GradeOption
   std::optional<StudentProgram> program;
   std::optional<Registry> with_program;
   if (runs_program && !prepared.instead_of_run) {
-    program = start_program(lab, options);
+    program = start_program(lab, options, prepared.view);
     if (prepared.built == nullptr) warn_of_version(lab, *program);
     const auto driver =
         lab.driver ? metered(driver_launcher(lab.file(lab.driver->program)), meter) : nullptr;
@@ -171,9 +145,7 @@ Marks grade_prepared(const Registry& registry, const Lab& lab, const GradeOption
     bound = bind_clusters(lab, options, meter, prepared);
   if (has_hidden && (program || bound)) {
     marks.isolation_warning =
-        isolation_warning(program ? StudentAccount{program->command.user, program->why_not_isolated}
-                                  : bound->account(),
-                          options.secret_file);
+        isolation_warning(program ? program->why_not_isolated : bound->account().why_not_isolated);
   }
   if (!marks.isolation_warning.empty()) report_warning(marks.isolation_warning);
   const Grading grading{lab,
@@ -254,7 +226,7 @@ Marks grade(const Registry& registry, const Lab& lab, const GradeOptions& option
         Problem{"", to_json(path) + (is_built ? " is not a folder" : " does not exist"), "",
                 "name the folder that has the student's files"});
   }
-  Prepared prepared{path.empty() ? lab.file(".") : path};
+  Prepared prepared{path.empty() ? lab.file(".") : path, view_of_submission(lab, options, "")};
   if (!options.build_log.empty()) {
     prepared.instead_of_run = build_failure(read_file(options.build_log, ~uint64_t{0}));
   }
@@ -264,22 +236,19 @@ Marks grade(const Registry& registry, const Lab& lab, const GradeOptions& option
 Marks grade_submission(const Registry& registry, const Lab& lab, GradeOptions options,
                        const Submission& submission, const Workspace& workspace) {
   workspace.write(submission.files);
-  Prepared prepared{workspace.folder(), submission.instead_of_run};
+  Prepared prepared{workspace.folder(), view_of_submission(lab, options, workspace.folder()),
+                    submission.instead_of_run};
   if (const Language* language = submission.language;
       language != nullptr && !prepared.instead_of_run) {
     const std::vector<std::string> sources = workspace.entries();
-    prepared.instead_of_run = build_submission(submission, workspace);
+    prepared.instead_of_run = build_submission(submission, workspace, prepared.view);
     prepared.products = workspace.entries();
     std::erase_if(prepared.products, [&](const auto& name) { return is_listed(name, sources); });
-    programs::ProgramCommand& command = options.program;
     prepared.built = &submission;
-    set_run_command(*language, workspace, command);
-    // The lab's folder may have the teacher's solution.
-    for (const std::string& name : student_files(lab))
-      command.hidden_paths.push_back(lab.file(name));
+    set_run_command(*language, workspace, options.program);
   }
   Marks marks = grade_prepared(registry, lab, options, prepared);
-  explain_losses(lab, submission, workspace, marks);
+  explain_losses(lab, submission, workspace, prepared.view, marks);
   return marks;
 }
 

@@ -18,9 +18,9 @@ namespace ordain::grader {
 struct Marks;
 
 struct GradeOptions {
-  programs::ProgramCommand program{};  // the lab's files and the secret join its hidden paths
-  std::string user{};                  // as for prepare_student_program()
-  std::string submission{};            // an upload, or with a program the answers' folder
+  programs::ProgramCommand program{};
+  std::string user{};                         // as for prepare_student_program()
+  std::string submission{};                   // an upload, or with a program the answers' folder
   std::vector<std::string> parts{}, tests{};  // both empty: all tests
   std::string secret_file{};
   bool reveal = false;
@@ -32,6 +32,7 @@ struct GradeOptions {
   bool for_student = false;  // the feedback's commands run in the student's own lab folder
   std::function<void(const Marks&)> on_verdict{};  // gets the scores before any run is shrunk
   bool shows_each_test = true;  // otherwise, only the first run of each FailureGroup is shrunk
+  std::vector<std::string> private_paths{};  // hidden even inside a folder of the system
 };
 
 struct GradedTest {

@@ -20,10 +20,11 @@ void withhold_scores(const std::vector<GradedTest*>& tests, const std::string& w
 }
 
 // Returns a package or header that this machine lacks, or "". The list may be a rule for make.
-std::string missing_import(const Submission& submission, const Workspace& workspace) {
+std::string missing_import(const Submission& submission, const Workspace& workspace,
+                           const View& view) {
   const std::vector<std::string>& command = submission.language->list_imports;
   if (command.empty()) return "";
-  const ToolResult list = workspace.run(with_sources(command, submission.sources));
+  const ToolResult list = workspace.run_confined(with_sources(command, submission.sources), view);
   if (list.end != ToolResult::End::succeeded) return "";
   std::istringstream names(list.output);
   for (std::string name; names >> name;) {
@@ -60,10 +61,12 @@ std::string reported_missing_import(const Submission& submission, const std::str
   return "";
 }
 
-bool needs_newer_standard(const Submission& submission, const Workspace& workspace) {
+bool needs_newer_standard(const Submission& submission, const Workspace& workspace,
+                          const View& view) {
   const std::vector<std::string>& command = submission.language->newer_build;
   return !command.empty() &&
-         workspace.run(with_sources(command, submission.sources)).end == ToolResult::End::succeeded;
+         workspace.run_confined(with_sources(command, submission.sources), view).end ==
+             ToolResult::End::succeeded;
 }
 
 bool failed_to_build(const GradedTest* graded) {
@@ -87,7 +90,7 @@ std::string start_failure(const std::vector<GradedTest*>& failed) {
 }  // namespace
 
 void explain_losses(const Lab& lab, const Submission& submission, const Workspace& workspace,
-                    Marks& marks) {
+                    const View& view, Marks& marks) {
   marks.notes.insert(marks.notes.begin(), submission.notes.begin(), submission.notes.end());
   std::vector<GradedTest*> failed;
   for (GradedTest& graded : marks.tests) {
@@ -100,11 +103,11 @@ void explain_losses(const Lab& lab, const Submission& submission, const Workspac
   if (!workspace.has_room()) return withhold_scores(failed, kWorkspaceIsFull, marks);
   if (submission.language == nullptr || submission.instead_of_run) return;
   if (const auto unbuilt = std::ranges::find_if(failed, failed_to_build); unbuilt != failed.end()) {
-    if (needs_newer_standard(submission, workspace)) {
+    if (needs_newer_standard(submission, workspace, view)) {
       return withhold_scores(failed, "the program needs a newer standard than the lab's", marks);
     }
     marks.missing_import = lab.build.empty()
-                               ? missing_import(submission, workspace)
+                               ? missing_import(submission, workspace, view)
                                : reported_missing_import(submission, (*unbuilt)->finding.reason);
   }
   std::set<std::string> seen;

@@ -9,7 +9,7 @@ namespace ordain::grader {
 // workspace is also full, or the program may need a newer version of its language, the failed tests
 // become "not graded".
 void explain_losses(const Lab& lab, const Submission& submission, const Workspace& workspace,
-                    Marks& marks);
+                    const View& view, Marks& marks);
 
 // For a class, whose teacher does not read each feedback: turns a 0 into "not graded" if the
 // program never started, or if the graded files may not be the student's work. Does the same

@@ -16,8 +16,7 @@ std::string read_course_secret(const std::string& file) {
   while (secret.ends_with('\n') || secret.ends_with('\r')) secret.pop_back();
   if (!secret.empty()) return secret;
   throw InputError(file.empty() ? kSecretVariable : file,
-                   Problem{"", "the course secret is empty", "",
-                           "make one with `head -c 24 /dev/urandom | base64`"});
+                   Problem{"", "the course secret is empty", "", kMakeSecret});
 }
 
 SecretChoices::SecretChoices(const std::string& secret, const Lab& lab) : lab_(lab.name) {

@@ -10,6 +10,8 @@
 namespace ordain::grader {
 
 inline constexpr const char* kSecretVariable = "ORDAIN_COURSE_SECRET";
+inline constexpr const char* kMakeSecret =
+    "make one with `(umask 077; head -c 24 /dev/urandom | base64 >secret.txt)`";
 
 // Returns the contents of the file, or without one those of kSecretVariable, without final line
 // ends. Returns "" if there is neither. Throws InputError if the secret is empty.

@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <linux/audit.h>
 #include <sched.h>
+#include <sys/prctl.h>
 #include <sys/ptrace.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
@@ -22,6 +23,12 @@
 #include <filesystem>
 #include <fstream>
 #include <map>
+#include <set>
+
+#include "sim/base/strings.h"
+#include "sim/core/node_error.h"
+#include "tools/programs/runner/supervision/user_scope.h"
+#include "tools/programs/runner/tracee.h"
 
 namespace ordain::clusters {
 namespace {
@@ -272,6 +279,7 @@ long trace_request(long request, pid_t thread, long address, long data) {
 struct ThreadEvents {
   std::function<bool(pid_t thread, const SyscallInfo&)> on_call;  // false ends the tracing
   std::function<void(pid_t thread, int status)> on_end;
+  bool must_follow = false;  // the processes are killed if the tracing ends
 };
 
 bool report_call(pid_t thread, const ThreadEvents& events) {
@@ -288,8 +296,11 @@ std::optional<int> trace_threads(pid_t child, const std::function<void()>& relea
   constexpr long kOptions = PTRACE_O_TRACESYSGOOD | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK |
                             PTRACE_O_TRACECLONE | PTRACE_O_TRACEEXEC;
   constexpr int kCallStop = SIGTRAP | 0x80, kGroupStop = 128;
-  const bool is_attached = trace_request(PTRACE_SEIZE, child, 0, kOptions) == 0 &&
-                           trace_request(PTRACE_INTERRUPT, child, 0, 0) == 0;
+  const bool is_attached =
+      trace_request(PTRACE_SEIZE, child, 0,
+                    kOptions | (events.must_follow ? PTRACE_O_EXITKILL : 0)) == 0 &&
+      trace_request(PTRACE_INTERRUPT, child, 0, 0) == 0;
+  if (!is_attached && events.must_follow) kill(child, SIGKILL);
   release();
   if (!is_attached) return std::nullopt;
   for (;;) {
@@ -330,6 +341,27 @@ bool is_shortage(int64_t call, int64_t result) {
   }
 }
 
+// Devices and the process's own entries in /proc are visible, but open no way to other files.
+bool is_hidden_from(pid_t thread, const runner::Isolation& isolation, std::filesystem::path path) {
+  const std::string folder = path.parent_path();
+  if (is_listed(folder, {"/dev", "/proc", "/proc/self"})) return false;
+  if (is_listed(folder, {"/dev/fd", "/proc/self/fd"}))
+    path = runner::link_target(runner::proc_entry(thread, "fd/" + path.filename().string()));
+  return path.is_absolute() && runner::is_hidden(isolation, path);
+}
+
+// Call this at the exit too, since a container's filter gives a skipped call an error of its own.
+void refuse_call(pid_t thread) {
+  runner::Registers registers;
+  try {
+    registers.load(thread);
+    registers.skip_call(-ENOENT);
+    registers.store(thread);
+  } catch (const RunAborted&) {
+    kill(thread, SIGKILL);  // it is usually dead already
+  }
+}
+
 }  // namespace
 
 std::optional<int> trace_files(pid_t child, const std::function<void()>& release,
@@ -344,13 +376,28 @@ std::optional<int> trace_files(pid_t child, const std::function<void()>& release
   return trace_threads(child, release, events);
 }
 
-std::optional<int> trace_shortages(pid_t child, const std::function<void()>& release,
-                                   std::string& shortage) {
+std::optional<int> trace_confined(pid_t child, const std::function<void()>& release,
+                                  const runner::Isolation& isolation, std::string& shortage) {
+  TracedProcesses processes(child);
   std::map<pid_t, int64_t> calls;  // the latest one of each thread
+  std::set<pid_t> refused;
+  bool has_started = false;
   ThreadEvents events;
+  events.must_follow = true;
   events.on_call = [&](pid_t thread, const SyscallInfo& info) {
     if (info.stop == SyscallInfo::kEntry) {
       calls[thread] = info.number;
+      bool is_hidden = false;
+      const FileObserver check = [&](const std::string& path, FileUse, const FileUser&) {
+        is_hidden = is_hidden || is_hidden_from(thread, isolation, path);
+      };
+      if (has_started && (!TracedCall(thread, info, processes, check).report() || is_hidden)) {
+        refused.insert(thread);
+        refuse_call(thread);
+      }
+      has_started |= info.number == SYS_execve;
+    } else if (refused.erase(thread) > 0) {
+      refuse_call(thread);
     } else if (shortage.empty() && calls[thread] != SYS_rt_sigreturn &&  // it returns any register
                is_shortage(calls[thread], info.number)) {
       shortage = std::strerror(static_cast<int>(-info.number));
@@ -363,8 +410,15 @@ std::optional<int> trace_shortages(pid_t child, const std::function<void()>& rel
       shortage = "a process was killed, as at a limit of memory or time";
     }
   };
-  return trace_threads(child, release, events);
+  std::optional<runner::UserScope> as_user;  // to read the processes' memory
+  const auto begin = [&] {
+    as_user.emplace(isolation.user);
+    release();
+  };
+  return trace_threads(child, begin, events);
 }
+
+void make_children_traceable() { prctl(PR_SET_DUMPABLE, 1); }
 
 }  // namespace ordain::clusters
 
@@ -377,11 +431,14 @@ std::optional<int> ordain::clusters::trace_files(pid_t /*child*/,
   return std::nullopt;
 }
 
-std::optional<int> ordain::clusters::trace_shortages(pid_t /*child*/,
-                                                     const std::function<void()>& release,
-                                                     std::string& /*shortage*/) {
-  release();
+// The runner is unavailable here, so nothing calls these two.
+std::optional<int> ordain::clusters::trace_confined(pid_t /*child*/,
+                                                    const std::function<void()>& /*release*/,
+                                                    const runner::Isolation& /*isolation*/,
+                                                    std::string& /*shortage*/) {
   return std::nullopt;
 }
+
+void ordain::clusters::make_children_traceable() {}
 
 #endif

@@ -1,4 +1,4 @@
-// Reports the files that a native command and its descendants use, or the resources that they lack.
+// Reports the files that a native command and its descendants use, or hides files from them.
 #pragma once
 
 #include <sys/types.h>
@@ -8,6 +8,8 @@
 #include <memory>
 #include <optional>
 #include <string>
+
+#include "tools/programs/runner/runner.h"
 
 namespace ordain::clusters {
 
@@ -41,9 +43,15 @@ using FileObserver =
 std::optional<int> trace_files(pid_t child, const std::function<void()>& release,
                                const FileObserver& observer);
 
-// Like trace_files(), but sets `shortage` to the first failure that this machine has caused: a
-// system call that lacked memory, space or another resource, or a process that was killed.
-std::optional<int> trace_shortages(pid_t child, const std::function<void()>& release,
-                                   std::string& shortage);
+// Like trace_files(), but a call fails if it names a hidden file or could not be followed, and no
+// process continues untraced. The child must become the isolation's user before its first execve.
+//
+// Sets `shortage` to the first failure that this machine has caused: a system call that lacked
+// memory, space or another resource, or a process that was killed.
+std::optional<int> trace_confined(pid_t child, const std::function<void()>& release,
+                                  const runner::Isolation& isolation, std::string& shortage);
+
+// Call this before the fork. After runner::run_as(), attaching would need CAP_SYS_PTRACE.
+void make_children_traceable();
 
 }  // namespace ordain::clusters

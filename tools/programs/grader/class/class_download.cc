@@ -31,7 +31,8 @@ struct FolderListing {
 
   // Canvas names only files.
   bool may_wrap_class() const {
-    if (entries.size() != 1) return false;
+    std::error_code ignored;
+    if (entries.size() != 1 || fs::is_symlink(entries.front().path, ignored)) return false;
     const CourseName* name = entries.front().reading();
     return !is_download() || (name != nullptr && name->is_of_canvas() &&
                               entries.front().kind == ClassEntry::Kind::folder);
@@ -185,6 +186,8 @@ class DownloadReader {
     }
     for (ClassEntry& entry : listing.entries) {
       entry.problem = by_entry[entry.name()];
+      if (std::error_code ignored; fs::is_symlink(entry.path, ignored))
+        entry.problem = "it is a symbolic link, which may lead to someone else's work";
       const bool is_of_moodle = entry.reading() != nullptr && !entry.reading()->is_of_canvas();
       if (!is_of_moodle && has_several_ids(list(entry.path)))
         entry.problem = "it is a whole class; name it in --class";

@@ -140,7 +140,6 @@ std::string ClassTable::csv() const {
                                    row.language,
                                    row.submission,
                                    row.notes};
-    if (blank.practice) cells.back() += row.notes.empty() ? "practice secret" : "; practice secret";
     cells.insert(cells.end(), row.test_scores.begin(), row.test_scores.end());
     cells.resize(end_of_tests);
     if (has_ids) cells.insert(cells.end(), {row.id, row.is_late ? "yes" : ""});

@@ -18,8 +18,8 @@ namespace fs = std::filesystem;
 
 // Returns the marks of one student's marks.json that this grading cannot replace, or "".
 std::string marks_at_risk(const Lab& lab, const Marks& blank, const Value& saved) {
-  const Value *tests = saved.find("tests"), *practice = saved.find("practice");
-  if (tests == nullptr || practice == nullptr) return "";
+  const Value* tests = saved.find("tests");
+  if (tests == nullptr) return "";
   for (const LabTest& test : lab.tests) {
     const bool has_mark = std::any_of(tests->items.begin(), tests->items.end(), [&](auto& each) {
       const Value *name = each.find("name"), *score = each.find("score");
@@ -33,9 +33,6 @@ std::string marks_at_risk(const Lab& lab, const Marks& blank, const Value& saved
     const Value* factor = saved.find("budget_factor");
     if (factor != nullptr && parse_u64(factor->text).value_or(1) > lab.budget_factor) {
       return "marks from --budget-factor " + factor->text + ", and this grading has a smaller one";
-    }
-    if (blank.practice && !practice->flag && test.uses_secret()) {
-      return "marks from a course secret, and this grading has no --secret-file";
     }
   }
   return "";

@@ -57,10 +57,11 @@ std::shared_ptr<std::FILE> claim_grades_folder(const Lab& lab, const ClassOption
     if (fs::exists(out, error) && !fs::is_empty(out, error)) refuse("it already has other files");
     fs::create_directories(marker.parent_path(), error);
     if (error) refuse(error.message());
-    fs::permissions(marker.parent_path(), fs::perms::owner_all, error);
     replace_file(marker, write_value(Value::object().with(lab.name, Value::boolean(true))));
   }
   if (peek_json(marker).find(lab.name) == nullptr) refuse("it has the grades of another lab");
+  fs::permissions(out, fs::perms::group_all | fs::perms::others_all, fs::perm_options::remove,
+                  error);
   std::FILE* file = std::fopen(marker.c_str(), "r+e");
   if (file == nullptr) refuse("it is not writable");
   std::shared_ptr<std::FILE> lock(file, [](std::FILE* each) { std::fclose(each); });
@@ -97,8 +98,11 @@ class ClassGrader {
                 hash_of_file(platform::own_executable()),
                 options.each.reveal ? "reveal" : "",
                 options.each.user,
-                std::to_string(lab.budget_factor),
-                to_json(options.each.program.hidden_paths)} {
+                std::to_string(lab.budget_factor)} {
+    if (table_.blank.practice) {
+      throw InputError("--secret-file",
+                       Problem{"", "a class's marks need a course secret", "", kMakeSecret});
+    }
     for (const GradedTest& each : table_.blank.tests) {
       inputs_.push_back(each.test->name + write_value_inline(each.test->scenario.tree));
       if (!each.test->cluster.empty())
@@ -249,7 +253,7 @@ class ClassGrader {
 
   ClassRow reuse_or_grade(ClassRow row, const std::vector<UploadPart>& parts) const {
     GradeOptions each = options_.each;
-    const Workspace workspace(each.user, {}, shared_.folder());
+    const Workspace workspace(each.user, {}, &shared_);
     each.submission = parts.front().path;
     const Submission submission = arrange_submission(lab_, read_upload(lab_, parts, workspace));
     const std::string hash = hash_of_inputs(submission);
@@ -263,10 +267,7 @@ class ClassGrader {
     forget(row);
     add_own_files(folder, without_test_files(lab_, submission.files));
     each.examples.folder = folder / kFeedbackFolder;
-    std::vector<std::string>& hidden = each.program.hidden_paths;
-    hidden.insert(hidden.end(), {options_.folder, options_.out});
-    if (download_.unpacked) hidden.push_back(download_.unpacked->folder());
-    if (!options_.gradebook.empty()) hidden.push_back(options_.gradebook);
+    each.private_paths = {options_.folder, options_.out, options_.gradebook};
     each.for_student = true;
     each.jobs = 1;
     each.control = {};

@@ -11,6 +11,7 @@ namespace ordain::grader {
 
 struct Prepared {
   std::string answers;  // their folder
+  View view;
   std::optional<Finding> instead_of_run{};
   const Submission* built = nullptr;    // if the grader has built it, in the folder `answers`
   std::vector<std::string> products{};  // the entries that the build has added to `answers`

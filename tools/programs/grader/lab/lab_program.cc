@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "tools/programs/executable.h"
+#include "tools/programs/grader/grade.h"
 #include "tools/programs/grader/submission/build_submission.h"
 
 namespace ordain::grader {
@@ -27,9 +28,10 @@ LabProgram::Build LabProgram::build() {
   SIM_ASSERT(submission.language != nullptr);
   if (latest_.workspace && submission.files == built_files_) return latest_;
 
-  Build out{std::make_shared<const Workspace>("", nullptr, cache_.folder()), {}};
+  Build out{std::make_shared<const Workspace>("", nullptr, &cache_), {}};
   out.workspace->write(submission.files);
-  refuse_if(build_submission(submission, *out.workspace));
+  const View view = view_of_submission(lab_, {}, out.workspace->folder());
+  refuse_if(build_submission(submission, *out.workspace, view));
   set_run_command(*submission.language, *out.workspace, out.command);
   built_files_ = std::move(submission.files);
   return latest_ = out;

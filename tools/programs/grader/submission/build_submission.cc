@@ -12,7 +12,8 @@ Finding missing_requirement(const std::string& name) {
 
 }  // namespace
 
-std::optional<Finding> build_submission(const Submission& submission, const Workspace& workspace) {
+std::optional<Finding> build_submission(const Submission& submission, const Workspace& workspace,
+                                        const View& view) {
   const Language& language = *submission.language;
   for (const std::string& tool : language.tools()) {
     if (!workspace.find_tool(tool).empty()) continue;
@@ -20,15 +21,16 @@ std::optional<Finding> build_submission(const Submission& submission, const Work
     return missing_requirement(is_usual ? language.requirement : tool);
   }
   if (language.build.empty()) return std::nullopt;
-  const std::vector<std::string> command = with_sources(language.build, submission.sources);
-  ToolResult result = workspace.run(command);
-  // A compiler's message cannot show the cause, because it quotes the student's text.
-  if (result.end == ToolResult::End::failed) result = workspace.run_traced(command);
+  if (!language.fill_cache.empty()) workspace.copy_cache(language.fill_cache);
+  const ToolResult result =
+      workspace.run_confined(with_sources(language.build, submission.sources), view);
   if (result.end == ToolResult::End::succeeded) return std::nullopt;
   if (result.end == ToolResult::End::stopped) return ungraded("the build did not finish");
-  if (!language.probe.empty() && workspace.run(language.probe).end != ToolResult::End::succeeded) {
+  if (!language.probe.empty() &&
+      workspace.run_confined(language.probe, view).end != ToolResult::End::succeeded) {
     return missing_requirement(language.requirement);
   }
+  // A compiler's message cannot show the cause, because it quotes the student's text.
   if (!result.shortage.empty()) {
     return ungraded("the build failed on the grader's machine: " + lower_case(result.shortage));
   }

@@ -10,7 +10,8 @@
 namespace ordain::grader {
 
 // Requires a language, and that the workspace has the files. Returns nothing on success.
-std::optional<Finding> build_submission(const Submission& submission, const Workspace& workspace);
+std::optional<Finding> build_submission(const Submission& submission, const Workspace& workspace,
+                                        const View& view);
 
 // Returns the finding for a compiler's errors.
 Finding build_failure(const std::string& log);

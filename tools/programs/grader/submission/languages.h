@@ -26,6 +26,7 @@ struct Language {
   // Commands in the form of `build`, which find the cause of its failure. They may be empty.
   std::vector<std::string> list_imports{};  // prints missing imports, and perhaps paths of others
   std::vector<std::string> newer_build{};   // succeeds if a later standard accepts the program
+  std::vector<std::string> fill_cache{};    // compiles the usual parts of the standard library
 
   bool is_compiled() const { return !typed_build.empty(); }
   std::string program() const { return is_compiled() ? "node" : main_file; }

@@ -11,9 +11,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
-#include "tools/files/path_claims.h"
 #include "tools/files/typed_command.h"
-#include "tools/process/lies_in.h"
 
 namespace ordain::grader {
 namespace {
@@ -128,10 +126,6 @@ std::string StudentProgram::folder() const {
 }
 
 StudentProgram prepare_student_program(ProgramCommand command, const std::string& user) {
-  const std::filesystem::path own = resolved_path(students_file(command));
-  std::erase_if(command.hidden_paths, [&](const std::string& path) {  // such as `--out .`
-    return !names_regular_file(path) && lies_in(resolved_path(path), own);
-  });
   auto [account, why] = student_account(user);
   if (account) {
     ProgramCommand as_user = command;

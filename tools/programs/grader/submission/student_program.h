@@ -1,4 +1,4 @@
-// Prepares the student's program to run as another user, with the lab's files hidden from it.
+// Prepares the student's program to run as another user.
 #pragma once
 
 #include <memory>

@@ -30,6 +30,7 @@ namespace {
 constexpr rlim_t kToolSeconds = 300, kToolMemory = rlim_t{2} << 30, kToolFileBytes = 256 << 20;
 constexpr int kToolNotStarted = 127;
 constexpr const char* kToolLog = "output";
+constexpr const char* kGoCache = "/go-cache";
 
 std::vector<char*> word_pointers(std::vector<std::string>& words) {
   std::vector<char*> out(words.size() + 1);
@@ -63,10 +64,10 @@ void limit_tool() {
 
 }  // namespace
 
-Workspace::Workspace(const std::string& user, std::function<bool()> stop, const std::string& cache)
+Workspace::Workspace(const std::string& user, std::function<bool()> stop, const Workspace* shared)
     : folder_(resolved_path(root_.path()) / "program"),
       home_(resolved_path(root_.path()) / "home"),
-      cache_(cache.empty() ? home_ : cache),
+      shared_(shared),
       user_(student_account(user).account),
       stop_(std::move(stop)) {
   janitor_ = runner::remove_if_killed(resolved_path(root_.path()));
@@ -118,8 +119,16 @@ ToolResult Workspace::run(std::vector<std::string> command, const std::string& i
   return child < 0 ? ToolResult{ToolResult::End::stopped} : result_of(wait_for(child));
 }
 
-ToolResult Workspace::run_traced(std::vector<std::string> command) const {
+ToolResult Workspace::run_confined(std::vector<std::string> command, const View& view) const {
+  if (const std::string why = runner::why_unavailable(); !why.empty()) {
+    throw InputError("", Problem{"", "programs cannot run here: " + why, "", ""});
+  }
+  std::vector<std::string> visible = view.visible;
+  visible.push_back(home_);
+  const runner::Isolation isolation{user_, runner::hide_paths(view.hidden, visible)};
   if (!command.front().starts_with('/')) command.front() = find_tool(command.front());
+  if (command.front().empty()) return {};
+  clusters::make_children_traceable();
   std::array<int, 2> gate{};
   if (pipe(gate.data()) != 0) return {ToolResult::End::stopped};
   const pid_t child = start(std::move(command), "/dev/null", gate.data());
@@ -131,8 +140,9 @@ ToolResult Workspace::run_traced(std::vector<std::string> command) const {
     return {ToolResult::End::stopped};
   }
   std::string shortage;
-  auto tracer = std::async(std::launch::async,
-                           [&] { return clusters::trace_shortages(child, release, shortage); });
+  auto tracer = std::async(std::launch::async, [&] {
+    return clusters::trace_confined(child, release, isolation, shortage);
+  });
   wait_until(child,
              [&] { return tracer.wait_for(std::chrono::seconds(0)) == std::future_status::ready; });
   const std::optional<int> status = tracer.get();
@@ -141,13 +151,25 @@ ToolResult Workspace::run_traced(std::vector<std::string> command) const {
   return out;
 }
 
+void Workspace::copy_cache(const std::vector<std::string>& command) const {
+  namespace fs = std::filesystem;
+  if (shared_ == nullptr) return;
+  shared_->run(command);
+  std::error_code ignored;  // Go compiles whatever is missing
+  fs::copy(shared_->home_ + kGoCache, home_ + kGoCache,
+           fs::copy_options::recursive | fs::copy_options::skip_symlinks, ignored);
+  for (const auto& entry : fs::recursive_directory_iterator(home_)) give_to_user(entry.path());
+}
+
 int Workspace::start(std::vector<std::string> command, const std::string& input,
                      const int* gate) const {
   std::vector<std::string> variables{
-      "HOME=" + home_, "TMPDIR=" + home_,   "GOCACHE=" + cache_ + "/go",
+      "HOME=" + home_, "TMPDIR=" + home_,   "GOCACHE=" + home_ + kGoCache,
       "GOPROXY=off",   "GOTOOLCHAIN=local", "GOWORK=off",
       "CGO_ENABLED=0"};
-  for (const char* name : {"PATH", "GOROOT", "PYENV_VERSION", "CPATH", "CPLUS_INCLUDE_PATH"}) {
+  std::vector<const char*> inherited{"PATH", "PYENV_VERSION"};
+  inherited.insert(inherited.end(), kToolFolderVariables.begin(), kToolFolderVariables.end());
+  for (const char* name : inherited) {
     if (const char* value = std::getenv(name)) variables.push_back(std::string(name) + "=" + value);
   }
   const std::vector<char*> words = word_pointers(command), environment = word_pointers(variables);

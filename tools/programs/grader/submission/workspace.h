@@ -11,6 +11,7 @@
 
 #include "tools/process/temporary_folder.h"
 #include "tools/programs/grader/submission/languages.h"
+#include "tools/programs/grader/view.h"
 #include "tools/programs/launcher.h"
 
 namespace ordain::grader {
@@ -19,7 +20,7 @@ struct ToolResult {
   enum class End : uint8_t { succeeded, failed, missing, stopped };
   End end = End::missing;
   std::string output{};    // of both streams
-  std::string shortage{};  // what this machine denied the command; only run_traced() observes it
+  std::string shortage{};  // what this machine denied the command; only run_confined() sets it
 };
 
 // Returns why one of the grader's scripts has not succeeded.
@@ -29,17 +30,20 @@ inline constexpr const char* kWorkspaceIsFull = "the grader's temporary folder i
 
 class Workspace {
  public:
-  // `user` is as for prepare_student_program(). `cache` is the folder of another workspace, in
-  // which Go keeps its compiled library for a whole class. Throws InputError.
+  // `user` is as for prepare_student_program(). `shared` is for copy_cache(). Throws InputError.
   explicit Workspace(const std::string& user, std::function<bool()> stop = {},
-                     const std::string& cache = "");
+                     const Workspace* shared = nullptr);
 
   const std::string& folder() const { return folder_; }  // absolute
   void write(const Files& files) const;                  // once; throws InputError
   std::string find_tool(const std::string& name) const;  // "" if the user has none
   // Runs the command in the folder. The user need not have permission to open `input`.
   ToolResult run(std::vector<std::string> command, const std::string& input = "/dev/null") const;
-  ToolResult run_traced(std::vector<std::string> command) const;  // slower than run()
+  // Like run(), for a command that reads a student's source files. Throws InputError.
+  ToolResult run_confined(std::vector<std::string> command, const View& view) const;
+  // Runs the command in the shared workspace, if there is one, and copies Go's cache from there. A
+  // class thus compiles the standard library once, and shares none of its own code.
+  void copy_cache(const std::vector<std::string>& command) const;
   // Runs a Python file of the folder `scripts`.
   ToolResult run_script(const std::string& name, std::vector<std::string> arguments,
                         const std::string& input = "/dev/null") const;
@@ -58,7 +62,8 @@ class Workspace {
 
   TemporaryFolder root_{"submission"};
   std::shared_ptr<void> janitor_;
-  std::string folder_, home_, cache_;
+  std::string folder_, home_;
+  const Workspace* shared_;
   std::optional<programs::Account> user_;
   std::function<bool()> stop_;
 };

@@ -36,8 +36,7 @@ HiddenPaths::HiddenPaths(const std::vector<std::string>& hidden,
   };
   struct stat status {};
   for (const std::string& path : visible) {
-    if (stat(path.c_str(), &status) != 0) continue;
-    visible_.emplace(status.st_dev, status.st_ino);
+    if (stat(path.c_str(), &status) == 0) visible_.emplace(status.st_dev, status.st_ino);
     for_each_prefix(std::filesystem::absolute(path), add_above);
     for_each_prefix(without_links(path), add_above);
   }
@@ -45,6 +44,7 @@ HiddenPaths::HiddenPaths(const std::vector<std::string>& hidden,
     if (path.empty()) continue;
     const std::string target = without_links(path).string();
     hidden_names_.insert(target);
+    if (target == "/") continue;  // its tree is too large to list
     if (lstat(target.c_str(), &status) == 0) add_tree(target, status.st_dev);
     if (lstat(path.c_str(), &status) == 0) hidden_.emplace(status.st_dev, status.st_ino);
   }

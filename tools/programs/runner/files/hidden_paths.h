@@ -3,7 +3,7 @@
 // A file is recognised by its device and inode, so links and mounts do not reveal it, and also by
 // its canonical path, so it may be created or replaced later. The innermost listed path decides,
 // and a path in both lists is visible. A hidden folder above a visible path can be entered, but
-// shows only the way to that path.
+// shows only the way to that path, which need not exist.
 #pragma once
 
 #include <sys/stat.h>
