@@ -117,8 +117,8 @@ class Handlers(unittest.TestCase):
             self.assertRegex(session, f"received signal {cause}.* pings::Server::on ")
 
     def test_a_hang_stops_before_its_loop_and_ctrl_c_interrupts_it(self):
-        self.write("spin")
-        report = output("fuzz", "pings.json", "--runs", 1, "--run-time", "200ms", status=1)
+        self.write("spin", limits={"handler_time": "200ms"})
+        report = output("fuzz", "pings.json", "--runs", 1, status=1)
         os.rename(re.search(r" reproduce \S+ replay (\S+)", report)[1], "repro.json")
         self.assertIn("a time may never come", debug("n2", "--at", "1s", status=2))
         child, terminal = pty.fork()

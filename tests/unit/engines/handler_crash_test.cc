@@ -221,9 +221,16 @@ TEST_F(HandlerCrash, ACrashOutsideAHandlerNamesTheLastOne) {
   expect_says("fuzz s.json --runs 2 --seed 1", 1, "outside a handler; the last was Door::");
 }
 
-TEST_F(HandlerCrash, ACampaignNamesAHandlerThatHangs) {
-  write(R"("does": "spin")");
-  expect_says("fuzz s.json --runs 1 --seed 1 --run-time 100ms", 1, "in Door::on(Knock) of n2");
+TEST_F(HandlerCrash, EachSubcommandNamesAHandlerThatHangs) {
+  write(R"("does": "spin")", R"(, "limits": {"handler_time": "40ms"})");
+  const std::string reason = "n2 hangs in Door::on(Knock)";
+  expect_says("run s.json --save-repro r.json", 1, "no_hang: " + reason);
+  expect_says("replay r.json --strict", 0, reason);
+  expect_says("replay r.json --expect-pass", 1, reason);
+  expect_says("shrink r.json", 1, "hangs, so it cannot be shrunk");
+  expect_says("run s.json --runs 1 --jobs 2", 1, reason);
+  expect_says("explore s.json", 1, reason);
+  expect_says("fuzz s.json --runs 1 --seed 1", 1, "in Door::on(Knock) of n2");
 }
 
 TEST_F(HandlerCrash, AProgramsOwnSignalHandlerPrintsOnce) {

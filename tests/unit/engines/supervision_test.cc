@@ -5,6 +5,7 @@
 
 #include <csignal>
 #include <cstdio>
+#include <ctime>
 #include <fstream>
 #include <thread>
 
@@ -15,7 +16,9 @@ namespace supervised {
 
 BOOST_DEFINE_ENUM_CLASS(Does, nothing, fail, crash, crash_in_property, crash_in_invariant,
                         crash_in_configuration, crash_when_shrunk, crash_once, crash_in_assumption,
-                        abort_from_outside, exit_77, exit_121, interrupt, interrupt_group)
+                        abort_from_outside, exit_77, exit_121, interrupt, interrupt_group,
+                        interrupt_twice, work_in_handler, work_in_property, hang_when_shrunk,
+                        terminate, terminate_when_shrunk)
 BOOST_DEFINE_ENUM_CLASS(BeatTimer, tick)
 
 struct Settings {
@@ -35,6 +38,24 @@ BOOST_DESCRIBE_STRUCT(Heard, (), (number, does, servers))
 pid_t program_process = 0;
 int open_log = -1, open_input = -1;
 void crash() { std::raise(SIGSEGV); }
+
+void compute_for(Duration time) {
+  const std::clock_t end = std::clock() + time.ns / (seconds(1).ns / CLOCKS_PER_SEC);
+  while (std::clock() < end) {
+    for (volatile int i = 0; i < 100'000;) i = i + 1;
+  }
+}
+
+// These loops end, so that a test fails instead of hanging.
+void take_time(Does does, uint32_t servers) {
+  const bool is_shrunk = servers < 3;
+  if (does == Does::work_in_handler) compute_for(milliseconds(400));
+  if (does == Does::hang_when_shrunk && is_shrunk) compute_for(seconds(20));
+  if (does != Does::terminate && !(does == Does::terminate_when_shrunk && is_shrunk)) return;
+  kill(program_process, SIGTERM);
+  compute_for(seconds(20));
+  std::ofstream("returned") << "x";
+}
 
 // n1 sends three beats to n2, which prints a line and writes one to the file `calls` for each.
 struct Drummer {
@@ -67,9 +88,13 @@ struct Drummer {
     if (does == Does::crash || (does == Does::crash_once && unlink("marker") == 0)) crash();
     if (does == Does::abort_from_outside && kill(program_process, SIGABRT) == 0) pause();
     if (does == Does::exit_77 || does == Does::exit_121) _exit(does == Does::exit_77 ? 77 : 121);
-    if (does != Does::interrupt && does != Does::interrupt_group) return;
-    kill(does == Does::interrupt ? program_process : -program_process, SIGINT);
-    for (int i = 0; i < 5; ++i) usleep(40'000);  // for each process to pass the signal on
+    take_time(does, ctx.servers());
+    if (does == Does::interrupt || does == Does::interrupt_twice) interrupt(program_process);
+    if (does == Does::interrupt_group || does == Does::interrupt_twice) interrupt(-program_process);
+  }
+  static void interrupt(pid_t target) {
+    kill(target, SIGINT);
+    for (int i = 0; i < 5; ++i) usleep(20'000);  // for each process to pass the signal on
   }
 };
 BOOST_DESCRIBE_STRUCT(Drummer, (), (beats, breaks_invariant))
@@ -80,7 +105,9 @@ struct FewBeats : Hears<FewBeats, Heard> {
     if (heard.does == Does::crash_when_shrunk && heard.servers < 3) crash();
     if (heard.number < 3) return;
     if (heard.does == Does::crash_in_property) crash();
-    if (heard.does == Does::fail || heard.does == Does::crash_when_shrunk)
+    if (heard.does == Does::work_in_property) compute_for(milliseconds(400));
+    if (heard.does == Does::fail || heard.does == Does::crash_when_shrunk ||
+        heard.does == Does::hang_when_shrunk || heard.does == Does::terminate_when_shrunk)
       report.violated(name(), "a third beat", at);
   }
 };
@@ -318,12 +345,39 @@ TEST_F(Supervision, ACrashInAPropertysConstructorIsNotOrdains) {
   EXPECT_EQ(json_reason("run s.json", 1), "a property's constructor crashed with SIGABRT");
 }
 
+TEST_F(Supervision, OnlyAHandlerHasALimitAndItCanBeRaised) {
+  const std::string run = "run s.json --set /limits/handler_time=";
+  drums("work_in_handler");
+  expect_says(run + "40ms", 1, "raise /limits/handler_time");
+  output(run + "1s", 0);
+  drums("work_in_property");
+  output(run + "40ms", 0);
+}
+
+TEST_F(Supervision, TheShrinkerRejectsACandidateThatHangs) {
+  drums("hang_when_shrunk");
+  const std::string text = output("fuzz s.json --runs 1 --set /limits/handler_time=40ms", 1);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "violated few_beats", text);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, " 3 servers", text);
+  EXPECT_PRED_FORMAT2(testing::IsNotSubstring, "as it was found", text);
+}
+
+TEST_F(Supervision, SigtermEndsALoopingHandlerAndKeepsWhatWasFound) {
+  before_each_command([] { supervised::program_process = getpid(); });
+  const std::string patient = " s.json --set /limits/handler_time=60s";
+  drums("terminate");
+  expect_says("run" + patient, 130, "interrupted");
+  drums("terminate_when_shrunk");
+  expect_says("fuzz" + patient + " --runs 1", 130, "violated few_beats");
+  EXPECT_NE(access(path("returned").c_str(), F_OK), 0);
+}
+
 TEST_F(Supervision, OneInterruptEndsTheCommandCleanly) {
   before_each_command([] {
     setpgid(0, 0);
     supervised::program_process = getpid();
   });
-  for (const char* does : {"interrupt", "interrupt_group"}) {
+  for (const char* does : {"interrupt", "interrupt_group", "interrupt_twice"}) {
     drums(does);
     expect_says("run s.json", 130, "interrupted");
   }

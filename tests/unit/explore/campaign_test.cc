@@ -188,10 +188,11 @@ TEST(Campaign, SurvivesWhatAProtocolDoesToItsProcess) {
         Deed{"throw_error", "no_exception"}}) {
     CampaignOptions few = options("random", 12, 2);
     // Only what hangs meets its limit: a sanitizer takes its time to report a crash.
-    few.workers.time = std::string(deed.does) == "hang" ? milliseconds(100) : seconds(20);
+    const char* limit = std::string(deed.does) == "hang" ? "40ms" : "20s";
+    few.workers.time = seconds(20);
     few.workers.memory = uint64_t{200} << 20;
     const auto outcome =
-        run_campaign({{rogue_scenario(deed.does), "rogue.json"}}, rogue_registry(), few);
+        run_campaign({{rogue_scenario(deed.does, limit), "rogue.json"}}, rogue_registry(), few);
     const ScenarioOutcome& rogue = outcome.scenarios[0];
     EXPECT_EQ(rogue.runs, 12u) << deed.does;
     ASSERT_EQ(rogue.failures.size(), 1u) << deed.does;
@@ -214,7 +215,7 @@ TEST(Campaign, CountsWhatWasDoneBeyondARunThatHadNoTimeToEnd) {
   few.progress = [&](const CampaignProgress& at) { done = at.runs; };
   few.stop = [&] { return done >= 4; };
   const auto outcome =
-      run_campaign({{rogue_scenario("hang"), "rogue.json"}}, rogue_registry(), few);
+      run_campaign({{rogue_scenario("hang", "1000s"), "rogue.json"}}, rogue_registry(), few);
   EXPECT_GE(outcome.scenarios[0].runs, 4u);
 }
 

@@ -209,12 +209,12 @@ TEST(DeferredCheck, ChangesNoResultOfMutantsWithLocksOrSessions) {
 
 TEST(DeferredCheck, AStaleReadOutranksWhateverFollowsIt) {
   const Registry registry = reader_registry();
-  CampaignOptions options = campaign_of(4);
+  const CampaignOptions options = campaign_of(4);
   for (const std::string ending :
        {"nothing", "throws", "crashes", "hangs", "loses_process", "exceeds_budget", "storms"}) {
-    options.workers.time = ending == "hangs" ? milliseconds(200) : WorkerLimits{}.time;
-    const Scenario scenario =
+    Scenario scenario =
         reader_scenario(R"("flaw": "stale_read", "ending": ")" + ending + "\"", registry);
+    if (ending == "hangs") scenario.limits.handler_time = milliseconds(40);
     const ScenarioOutcome outcome = both_ways(scenario, registry, options);
     EXPECT_GT(runs_that_violate(outcome, "linearizable"), 0U) << ending;
     EXPECT_EQ(outcome.failures.size(), ending == "nothing" ? 1U : 2U) << ending;

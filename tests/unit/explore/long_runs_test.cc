@@ -76,9 +76,8 @@ CampaignOptions from_a_hanging_seed() {
 
 TEST(LongRuns, TheReproOfAHandlerThatHangsReplays) {
   const Registry& registry = test::rogue_registry();
-  const Scenario scenario = test::rogue_scenario("hang");
-  CampaignOptions options = from_a_hanging_seed();
-  options.workers.time = milliseconds(100);
+  const Scenario scenario = test::rogue_scenario("hang", "40ms");
+  const CampaignOptions options = from_a_hanging_seed();
   const ScenarioOutcome outcome = run_campaign({{scenario, ""}}, registry, options).scenarios.at(0);
   const Scenario saved = read_scenario(
       make_campaign_repro(scenario, registry, outcome.failures.at(0).first, 0, options.workers), "",
@@ -87,11 +86,24 @@ TEST(LongRuns, TheReproOfAHandlerThatHangsReplays) {
             kNoHang);
 }
 
+// Runs that have begun get a second more, which is less than the handler's limit.
+TEST(LongRuns, TheTimeLimitWaitsForAHandlerThatHangs) {
+  CampaignOptions options = from_a_hanging_seed();
+  options.time = milliseconds(200);
+  const Scenario scenario = test::rogue_scenario("hang", "1400ms");
+  const ScenarioOutcome outcome =
+      run_campaign({{scenario, ""}}, test::rogue_registry(), options).scenarios.at(0);
+  ASSERT_EQ(outcome.failures.size(), 1U);
+  EXPECT_EQ(outcome.failures[0].violation.property, kNoHang);
+}
+
 TEST(LongRuns, TheFinishedRunsDecideAtTheTimeLimit) {
   CampaignOptions options = from_a_hanging_seed();
   options.time = seconds(1);
+  const RunWatch nap{.before_step = [](const World&) { sleep(1); }};
+  options.first_run = &nap;
   const CampaignOutcome outcome =
-      run_campaign({{test::rogue_scenario("hang"), ""}}, test::rogue_registry(), options);
+      run_campaign({{test::rogue_scenario("nothing"), ""}}, test::rogue_registry(), options);
   EXPECT_TRUE(conclude(outcome).passed()) << conclude(outcome).summary;
   EXPECT_EQ(outcome.scenarios[0].unfinished_seeds, std::vector{std::to_string(options.first_seed)});
 }

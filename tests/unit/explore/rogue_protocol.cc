@@ -126,10 +126,11 @@ const Registry& rogue_registry() {
   return registry;
 }
 
-Scenario rogue_scenario(const std::string& does) {
+Scenario rogue_scenario(const std::string& does, const std::string& handler_time) {
   const std::string text = R"({"name": "rogue", "protocol": "rogue", "nodes": 3,
       "properties": ["-never_acts"], "config": {"does": ")" +
-                           does + R"("}, "duration": "100ms"})";
+                           does + R"("}, "duration": "100ms", "limits": {"handler_time": ")" +
+                           handler_time + "\"}}";
   return load_scenario(text, "rogue.json", rogue_registry());
 }
 
