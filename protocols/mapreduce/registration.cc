@@ -310,7 +310,7 @@ Protocol protocol(std::string name, std::vector<JobEntry> jobs) {
     return state_as<Master>(table, slot) != nullptr ? "master" : "worker";
   };
   out.check_config = check_config;
-  out.unused_steps = [](const ClusterPlan& plan, const std::vector<FactEvent>&) {
+  out.job_warnings = [](const ClusterPlan& plan) {
     const auto& job = plan.config_as<Config>().plan;
     return job == nullptr ? std::vector<Problem>() : job->warnings;
   };

@@ -6,73 +6,71 @@
 #include "protocols/raft/actions.h"
 #include "protocols/raft/facts.h"
 #include "sim/base/quirks/simulator.h"
+#include "sim/scenario/protocol.h"
 
 namespace ordain::raft {
 namespace {
 
 // What became of a request, from the least to the most that was achieved.
-enum class AdminOutcome : uint8_t { not_asked, unanswered, given_up, already_so, carried_out };
+enum class AdminOutcome : uint8_t { not_asked, unanswered, given_up, already_so, begun };
 
 // Returns the outcome of each request by its number.
 std::map<uint64_t, AdminOutcome> admin_outcomes(const std::vector<FactEvent>& facts) {
   std::map<uint64_t, AdminOutcome> out;
-  std::map<uint64_t, uint64_t> asked_at;  // event numbers
-  uint64_t last_transfer = 0, last_change = 0;
+  std::map<uint64_t, AdminCommand> open;
   for (const FactEvent& event : facts) {
     if (event.fact.is<AdminResumed>()) break;  // the faults have ended
-    if (event.fact.is<TransferBegan>()) last_transfer = event.event;
-    if (event.fact.is<ConfigAppended>()) last_change = event.event;
     if (event.fact.is<AdminAsked>()) {
-      const uint64_t request = event.fact.as<AdminAsked>().number;
-      asked_at[request] = event.event;
-      out.try_emplace(request, AdminOutcome::unanswered);
+      const auto asked = event.fact.as<AdminAsked>();
+      open[asked.number] = asked.command;
+      out.try_emplace(asked.number, AdminOutcome::unanswered);
     } else if (event.fact.is<AdminEnded>()) {
       const auto ended = event.fact.as<AdminEnded>();
-      const uint64_t acted = ended.command == AdminCommand::transfer ? last_transfer : last_change;
-      const AdminOutcome done =
-          acted > asked_at[ended.number] ? AdminOutcome::carried_out : AdminOutcome::already_so;
-      out[ended.number] = std::max(out[ended.number], ended.done ? done : AdminOutcome::given_up);
+      open.erase(ended.number);
+      out[ended.number] = std::max(out[ended.number],
+                                   ended.done ? AdminOutcome::already_so : AdminOutcome::given_up);
+    } else {
+      for (const auto& [number, command] : open) {
+        if ((command == AdminCommand::transfer) == event.fact.is<TransferBegan>())
+          out[number] = AdminOutcome::begun;
+      }
     }
   }
   return out;
 }
 
-const char* admin_warning(AdminOutcome outcome) {
+const char* why_idle(AdminOutcome outcome) {
   switch (outcome) {
     case AdminOutcome::not_asked:
-      return "was not reached before faults ended";
+      return "the faults ended before its turn";
     case AdminOutcome::unanswered:
-      return "was not confirmed by a leader before faults ended";
+      return "no leader accepted it before the faults ended";
     case AdminOutcome::given_up:
-      return "was abandoned: no leader confirmed it";
+      return "no leader accepted it in any attempt";
+    case AdminOutcome::already_so:
+      return "the cluster was already in that state";
     default:
-      return "changed nothing in this run: the cluster was already in that state";
+      return "";
   }
 }
 
 }  // namespace
 
-std::vector<Problem> unused_admin_steps(const std::vector<AdminStep>& steps,
-                                        const std::vector<FactEvent>& facts, size_t limit) {
+std::vector<ScriptedStep> judge_admin_steps(const std::vector<AdminStep>& steps,
+                                            const std::vector<FactEvent>& facts) {
   if (steps.empty() || steps.front().in_story) return {};
-  for (const FactType* type : fact_types<AdminAsked, TransferBegan, ConfigAppended>()) {
-    const auto is = [&](const FactEvent& event) { return event.fact.type == type; };
-    if (static_cast<size_t>(std::count_if(facts.begin(), facts.end(), is)) >= limit) return {};
-  }
   const std::map<uint64_t, AdminOutcome> outcomes = admin_outcomes(facts);
   auto request = outcomes.begin();
-  std::vector<Problem> out;
-  for (size_t i = 0; i < steps.size(); ++i) {
+  std::vector<ScriptedStep> out;
+  Time earliest;
+  for (const AdminStep& step : steps) {
     AdminOutcome best = AdminOutcome::not_asked;
-    for (uint32_t n = 0; request != outcomes.end() && (steps[i].times == 0 || n < steps[i].times);
-         ++n) {
+    for (uint32_t n = 0; request != outcomes.end() && (step.times == 0 || n < step.times); ++n)
       best = std::max(best, (request++)->second);
-    }
-    if (best == AdminOutcome::carried_out) continue;
-    out.push_back(
-        {"/admin/" + std::to_string(i),
-         "this \"" + std::string(enum_name(steps[i].command)) + "\" step " + admin_warning(best),
-         "", ""});
+    if (step.servers.empty() && best != AdminOutcome::not_asked) best = AdminOutcome::begun;
+    earliest = earliest + step.after_low;
+    out.push_back({"/admin/" + std::to_string(out.size()),
+                   std::string(enum_name(step.command)) + " step", earliest, why_idle(best)});
   }
   return out;
 }

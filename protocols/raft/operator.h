@@ -15,9 +15,12 @@
 
 #include "protocols/raft/admin.h"
 #include "protocols/raft/config.h"
-#include "sim/base/error.h"
 #include "sim/core/action_call.h"
 #include "sim/core/context.h"
+
+namespace ordain {
+struct ScriptedStep;
+}
 
 namespace ordain::raft {
 
@@ -92,9 +95,9 @@ struct Operator {
   void end(size_t place, bool done, Ctx& ctx);
 };
 
-// Returns a warning for each step that changed nothing in a run with these facts. `facts` holds the
-// first `limit` facts of each type; no step is judged once a type that matters has reached it.
-std::vector<Problem> unused_admin_steps(const std::vector<AdminStep>& steps,
-                                        const std::vector<FactEvent>& facts, size_t limit);
+// A step has acted if a leader began to carry it out. One that names no server needs only be asked
+// for, since it may pick a server that is in that state already.
+std::vector<ScriptedStep> judge_admin_steps(const std::vector<AdminStep>& steps,
+                                            const std::vector<FactEvent>& facts);
 
 }  // namespace ordain::raft

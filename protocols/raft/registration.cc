@@ -408,9 +408,11 @@ void register_protocol(Registry& registry) {
     return server->role == Role::pre_candidate ? "pre-candidate" : enum_name(server->role);
   };
   raft.check_config = check_config;
-  raft.unused_steps = [](const ClusterPlan& plan, const std::vector<FactEvent>& facts) {
-    return unused_admin_steps(config_of(plan).admin, facts, kFactsKeptForWarnings);
-  };
+  raft.scripted_steps = {
+      fact_types<AdminAsked, AdminEnded, AdminResumed, TransferBegan, ConfigAppended>(),
+      [](const ClusterPlan& plan, const std::vector<FactEvent>& facts) {
+        return judge_admin_steps(config_of(plan).admin, facts);
+      }};
   raft.leading_roles = {"leader"};
   raft.tell = tell;
   raft.state_layouts = {server_layout()};

@@ -193,7 +193,7 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   return out;
 }
 
-std::vector<Problem> input_warnings(const ClusterPlan& plan, const std::vector<FactEvent>&) {
+std::vector<Problem> input_warnings(const ClusterPlan& plan) {
   const auto& config = plan.config_as<Config>();
   std::vector<Problem> out;
   if (config.plan != nullptr) out = config.plan->warnings;
@@ -320,7 +320,7 @@ Protocol protocol(std::string name, const Functions& functions) {
   out.tell = tell;
   out.explain = explain;
   out.state_layouts = {driver_layout(), mapreduce::worker_layout()};
-  out.unused_steps = input_warnings;
+  out.job_warnings = input_warnings;
   out.summary = [] { return std::make_unique<ProgramSummary>(); };
   return out;
 }

@@ -57,6 +57,7 @@ struct RunNotes {
   bool ends_in_recovery = false;             // a running server has not reported its recovery fact
   std::map<std::string, uint64_t> inputs{};  // see Report::note_input
   std::vector<Site> unsent_overrides{};      // those of messages that were never sent
+  std::optional<std::vector<FactEvent>> step_facts{};  // see ScriptedSteps; set by execute()
 };
 }  // namespace detail
 

@@ -37,7 +37,8 @@ class GroupReader {
     if (protocol_ != nullptr) {
       read_config();
       read_mutants();
-      out_.unused_steps = protocol_->unused_steps;
+      out_.scripted_steps = protocol_->scripted_steps;
+      out_.job_warnings = protocol_->job_warnings;
       out_.partitions_data = protocol_->partitions_data;
     }
     return std::move(out_);

@@ -34,9 +34,13 @@ Time earliest(const FaultRule& rule) {
   return from + interval + trigger.after_low;
 }
 
-bool too_late(const FaultRule& rule, const Scenario& scenario) {
+bool too_late(Time time, const Scenario& scenario) {
   if (scenario.story && scenario.story->earliest_end) return false;
-  return earliest(rule) > Time{} + scenario.duration;
+  return time > Time{} + scenario.duration;
+}
+
+bool too_late(const FaultRule& rule, const Scenario& scenario) {
+  return too_late(earliest(rule), scenario);
 }
 
 bool names_a_call(const FaultRule& rule) {
@@ -226,19 +230,43 @@ std::string config_pointer(const Scenario& scenario, const ScenarioGroup& group)
   return "/groups" + pointer_step(name) + "/config";
 }
 
-void check_steps(const Scenario& scenario, const Heeded& heeded, Reading& reading) {
+// Returns the written steps of all groups, with their whole pointers.
+std::vector<ScriptedStep> written_steps(const Scenario& scenario,
+                                        const std::vector<FactEvent>& facts) {
+  std::vector<ScriptedStep> out;
   for (size_t g = 0; g < scenario.groups.size(); ++g) {
     const ScenarioGroup& group = scenario.groups[g];
-    if (!group.unused_steps) continue;
-    for (const Problem& step :
-         group.unused_steps(group.plan, heeded.facts(static_cast<uint16_t>(g)))) {
-      const std::string pointer = config_pointer(scenario, group) + step.place;
-      // A sampled setting may matter in other runs, so the user has nothing to correct.
-      if (is_sampled_setting(scenario, pointer)) continue;
-      const Value* value = scenario.tree.at_pointer(pointer);
-      reading.problem(value != nullptr ? value->place : Place{}, pointer,
-                      (group.name.empty() ? "" : group.name + ": ") + step.message, step.allowed);
+    if (!group.scripted_steps.judge) continue;
+    std::vector<FactEvent> own = facts;
+    std::erase_if(own, [&](const FactEvent& event) { return event.group != g; });
+    for (ScriptedStep& step : group.scripted_steps.judge(group.plan, own)) {
+      step.pointer.insert(0, config_pointer(scenario, group));
+      const std::string list = step.pointer.substr(0, step.pointer.rfind('/'));
+      if (scenario.tree.at_pointer(step.pointer) != nullptr && !is_sampled_setting(scenario, list))
+        out.push_back(std::move(step));
     }
+  }
+  return out;
+}
+
+// Each step waits for the one before, so a swarm's faults keep the last ones from many runs.
+void add_steps(const Scenario& scenario, const RunResult& result, std::vector<FaultEffect>& out) {
+  if (!result.detail.step_facts || !has_ended(scenario, result)) return;
+  for (const ScriptedStep& step : written_steps(scenario, *result.detail.step_facts)) {
+    out.push_back({scenario.tree.at_pointer(step.pointer)->place, step.pointer, step.kind,
+                   step.why_idle.empty(), step.why_idle, false, is_sampled(scenario)});
+  }
+}
+
+void add_job_warnings(const Scenario& scenario, const ScenarioGroup& group, Reading& reading) {
+  if (group.job_warnings == nullptr) return;
+  for (const Problem& doubt : group.job_warnings(group.plan)) {
+    const std::string pointer = config_pointer(scenario, group) + doubt.place;
+    // A sampled setting may matter in other runs, so the user has nothing to correct.
+    if (is_sampled_setting(scenario, pointer)) continue;
+    const Value* value = scenario.tree.at_pointer(pointer);
+    reading.problem(value != nullptr ? value->place : Place{}, pointer,
+                    (group.name.empty() ? "" : group.name + ": ") + doubt.message, doubt.allowed);
   }
 }
 
@@ -279,27 +307,16 @@ void note_impossible_faults(const Scenario& scenario, Reading& reading) {
                       R"(remove it, or raise "nodes")");
     }
   }
+  for (const ScriptedStep& step : written_steps(scenario, {})) {
+    if (!too_late(step.earliest, scenario) || may_vary(scenario, "/duration")) continue;
+    return reading.problem(
+        scenario.tree.at_pointer(step.pointer)->place, step.pointer,
+        "this step comes too late: faults end at " + format_duration(scenario.duration), "",
+        R"(let it begin earlier, or set a longer "duration")");
+  }
 }
 
 }  // namespace
-
-void Heeded::take(const TraceEvent& event) {
-  if (event.kind != EventKind::fact || event.fact.type == nullptr) return;
-  std::vector<FactEvent>& kept = facts_[{event.channel, event.fact.type->name}];
-  if (kept.size() < kFactsKeptForWarnings)
-    kept.push_back({event.fact, kNoNode, event.time, event.number, event.channel, event.node});
-}
-
-std::vector<FactEvent> Heeded::facts(uint16_t group) const {
-  std::vector<FactEvent> out;
-  for (auto kept = facts_.lower_bound({group, ""});
-       kept != facts_.end() && kept->first.first == group; ++kept) {
-    out.insert(out.end(), kept->second.begin(), kept->second.end());
-  }
-  std::sort(out.begin(), out.end(),
-            [](const FactEvent& a, const FactEvent& b) { return a.event < b.event; });
-  return out;
-}
 
 // These are mistakes in the protocol, so they have no place in the scenario.
 std::vector<Problem> unhandled_warnings(const UnhandledMessages& unhandled) {
@@ -315,14 +332,6 @@ std::vector<Problem> unhandled_warnings(const UnhandledMessages& unhandled) {
                        "::IgnoredMessages"});
   }
   return out;
-}
-
-bool may_be_in_vain(const Scenario& scenario) {
-  const auto has_steps = [](const ScenarioGroup& group) {
-    return group.unused_steps && !group.unused_steps(group.plan, {}).empty();
-  };
-  return may_meet_no_work(scenario) ||
-         std::any_of(scenario.groups.begin(), scenario.groups.end(), has_steps);
 }
 
 bool may_meet_no_work(const Scenario& scenario) {
@@ -404,11 +413,12 @@ std::vector<FaultEffect> written_faults(const Scenario& scenario, const RunResul
   }
   add_overrides(scenario, result, out);
   add_story_faults(scenario, result, out);
+  add_steps(scenario, result, out);
   return out;
 }
 
 std::vector<Problem> run_warnings(const Scenario& scenario, const RunResult& result,
-                                  const Heeded& heeded, bool has_verdict) {
+                                  bool has_verdict) {
   std::vector<Problem> out = unhandled_warnings(result.unhandled);
   if (scenario.repro() != nullptr) return out;
   const bool decides = has_verdict && !is_staged(scenario) && !is_sampled(scenario);
@@ -419,7 +429,7 @@ std::vector<Problem> run_warnings(const Scenario& scenario, const RunResult& res
     reading.problem(fault.place, fault.pointer,
                     "this " + fault.kind + " had no effect in this run: " + fault.why_idle);
   }
-  if (result.virtual_time >= Time{} + scenario.duration) check_steps(scenario, heeded, reading);
+  for (const ScenarioGroup& group : scenario.groups) add_job_warnings(scenario, group, reading);
   for (Problem& problem : reading.problems()) out.push_back(std::move(problem));
   return out;
 }

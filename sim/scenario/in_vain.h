@@ -2,7 +2,6 @@
 #pragma once
 
 #include <map>
-#include <string_view>
 #include <vector>
 
 #include "sim/base/error.h"
@@ -10,19 +9,6 @@
 
 namespace ordain {
 
-// The facts of a run that tell which of an operator's steps it had no use for.
-class Heeded {
- public:
-  void take(const TraceEvent& event);
-  // The first facts of each type that a group reported (kFactsKeptForWarnings), in order.
-  std::vector<FactEvent> facts(uint16_t group) const;
-
- private:
-  std::map<std::pair<uint16_t, std::string_view>, std::vector<FactEvent>> facts_;
-};
-
-// Returns whether a run's warnings or its verdict need all of its events.
-bool may_be_in_vain(const Scenario& scenario);
 // Returns whether it has a written fault that UnusedFaults must watch.
 bool may_meet_no_work(const Scenario& scenario);
 
@@ -45,21 +31,21 @@ void refuse_mistakes(const Scenario& scenario);  // throws them as an InputError
 // Returns the doubts that leave its verdict true. A playground's mistakes are among them.
 std::vector<Problem> scenario_warnings(const Scenario& scenario);
 
-// What became of an entry of "faults" or "overrides" in one run.
+// What became of a written fault, an override or a scripted step in one run.
 struct FaultEffect {
   Place place;
   std::string pointer, kind;
   bool has_acted = false;
   std::string why_idle{};  // empty if it has acted, or need not act in every run
   bool may_be_idle = false;
+  bool is_rare = false;  // many runs may end without it
 };
 std::vector<FaultEffect> written_faults(const Scenario& scenario, const RunResult& result);
 
-// Returns the warnings about a run: idle faults that do not decide its verdict, operator steps that
-// changed nothing, and messages that no handler took. Without `has_verdict`, it has all idle
-// faults.
+// Returns the warnings about a run: idle faults that do not decide its verdict, doubts about a
+// job's data, and messages that no handler took. Without `has_verdict`, it has all idle faults.
 std::vector<Problem> run_warnings(const Scenario& scenario, const RunResult& result,
-                                  const Heeded& heeded, bool has_verdict);
+                                  bool has_verdict);
 
 // Returns why the run did not inject each single fault as it is written, by position in "faults".
 std::map<uint32_t, std::string> missed_faults(const Scenario& scenario, const RunResult& result);

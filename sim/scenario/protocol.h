@@ -117,13 +117,20 @@ struct MutantEntry {
   Slip slip = nullptr;  // of one that the protocol's code does not plant itself
 };
 
-// Protocol::unused_steps is given only the first so many facts of each type.
-inline constexpr size_t kFactsKeptForWarnings = 1000;
+// A step that a protocol's configuration schedules, such as an operator's request.
+struct ScriptedStep {
+  std::string pointer;  // below "/config"
+  std::string kind;
+  Time earliest;
+  std::string why_idle;  // empty if it has acted
+};
 
-// Returns a warning, with its place below "/config", for each configured step that a run with these
-// facts did not carry out. A fact's reporter is in `speaker`.
-using UnusedSteps =
-    std::function<std::vector<Problem>(const ClusterPlan&, const std::vector<FactEvent>&)>;
+struct ScriptedSteps {
+  std::vector<const FactType*> facts{};
+  // Returns each step, as it has fared in a run that reported these of `facts`.
+  std::function<std::vector<ScriptedStep>(const ClusterPlan&, const std::vector<FactEvent>&)>
+      judge{};
+};
 
 // A setting that the shrinker may reduce: a number that it lowers, or a list of objects from which
 // it removes elements. Correct code must stay safe with every smaller value.
@@ -212,7 +219,9 @@ struct Protocol {
   std::vector<const FactType*> turns;
   // What a run came to, told behind its story; null: there is nothing to add.
   std::function<std::unique_ptr<Summary>()> summary;
-  UnusedSteps unused_steps{};  // null: its configuration has no steps
+  ScriptedSteps scripted_steps{};
+  // Returns the doubts about a prepared job and its data, with their places below "/config".
+  std::vector<Problem> (*job_warnings)(const ClusterPlan&) = nullptr;
   // The keys of its configuration that describe the whole cluster, which "servers" must not set.
   std::vector<std::string> cluster_settings{};
   // The shrinker leaves all other settings as the scenario has them.

@@ -65,8 +65,10 @@ struct ScenarioGroup {
   std::vector<uint32_t> hosts;          // of each server; empty: each has a machine of its own
   std::vector<std::string> properties;  // names, in the protocol's order
   std::vector<ServerConfig> server_configs{};
-  UnusedSteps unused_steps{};    // the protocol's
-  bool partitions_data = false;  // likewise
+  // The next three are the protocol's.
+  ScriptedSteps scripted_steps{};
+  std::vector<Problem> (*job_warnings)(const ClusterPlan&) = nullptr;
+  bool partitions_data = false;
 };
 
 struct Scenario {

@@ -156,7 +156,6 @@ RunOutcome run_summarized(const Registry& registry, const PreparedRun& prepared,
                           const RunOptions& options, RunSummary& summary) {
   const Scenario& scenario = prepared.scenario;
   RunOutcome out{scenario, {}, Names(Groups(), {})};
-  Heeded heeded;
   std::optional<RunRecorder> recorder;
   RunWatch watch{.keep_history = options.keep_history,
                  .stop = options.control.stop,
@@ -167,13 +166,11 @@ RunOutcome run_summarized(const Registry& registry, const PreparedRun& prepared,
     if (options.keep_record) recorder.emplace(registry, prepared, &world, options.record_messages);
     if (options.on_start) options.on_start(out.names);
   };
-  const bool may_warn = may_be_in_vain(scenario);
-  const bool needs_all = may_warn || options.keep_trace || !options.outline;
+  const bool needs_all = may_meet_no_work(scenario) || options.keep_trace || !options.outline;
   OverviewFilter filter(recorder, needs_all ? kAllKinds : options.outline->kinds);
   if (options.outline) watch.filter = &filter;
-  if (options.on_event || options.keep_record || may_warn) {
+  if (options.on_event || options.keep_record) {
     watch.on_event = [&](const TraceEvent& event, const Scenario& /*sampled*/) {
-      if (may_warn) heeded.take(event);
       if (recorder && options.outline) recorder->take_outline(event);
       if (recorder && !options.outline) recorder->take(event);
       const bool failed = event.kind == EventKind::operation && event.op.phase == OpPhase::failed;
@@ -189,7 +186,7 @@ RunOutcome run_summarized(const Registry& registry, const PreparedRun& prepared,
   const RunResult& result = out.result = std::move(judged.result);
   summary = std::move(judged.summary);
   set_conclusion(out, conclude(scenario, summary));
-  out.warnings = run_warnings(scenario, result, heeded, true);
+  out.warnings = run_warnings(scenario, result, true);
   try {
     add_descriptions(registry, prepared, options, out);
   } catch (const std::exception&) {

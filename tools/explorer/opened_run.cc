@@ -34,11 +34,8 @@ OpenedRun::OpenedRun(Scenario scenario, uint64_t seed, const Registry& registry,
       logs_(registry, scenario_),
       timeline_(
           spec_, seed,
-          [&, asks = may_be_in_vain(scenario_)](const World& world, uint32_t step) {
-            for (const TraceEvent& event : world.trace().events()) {
-              columns_.take(event, step);
-              if (asks) heeded_.take(event);
-            }
+          [&](const World& world, uint32_t step) {
+            for (const TraceEvent& event : world.trace().events()) columns_.take(event, step);
             truth_.take_step(spec_, world, step);
           },
           grows) {
@@ -49,10 +46,7 @@ OpenedRun::OpenedRun(Scenario scenario, uint64_t seed, const Registry& registry,
 void OpenedRun::extend(Time end, const Timeline::See& see) {
   if (!spec_.story->first_added) scenario_.duration = spec_.duration = {end.ns};
   timeline_.extend(end, [&](const World& world, uint32_t step) {
-    for (const TraceEvent& event : world.trace().events()) {
-      columns_.take(event, step);
-      if (spec_.story->first_added) heeded_.take(event);
-    }
+    for (const TraceEvent& event : world.trace().events()) columns_.take(event, step);
     truth_.take_step(spec_, world, step);
     see(world, step);
   });

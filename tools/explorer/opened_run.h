@@ -29,7 +29,7 @@ class OpenedRun {
 
   // Continues a run that grows.
   void extend(Time end, const Timeline::See& see);
-  void find_warnings() { warnings_ = run_warnings(scenario_, result(), heeded_, false); }
+  void find_warnings() { warnings_ = run_warnings(scenario_, result(), false); }
   void set_tree(Value tree) { scenario_.tree = std::move(tree); }
 
   const Registry& registry() const { return registry_; }
@@ -59,7 +59,6 @@ class OpenedRun {
   Names names_;
   Narrator narrator_;
   EventColumns columns_;
-  Heeded heeded_;
   Truth truth_;
   DeclaredLogs logs_;
   Timeline timeline_;

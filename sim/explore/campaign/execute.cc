@@ -31,6 +31,20 @@ RunSpec& with_observers(RunSpec& spec, Activity& activity) {
   return spec;
 }
 
+// Keeps the facts that tell what became of a group's scripted steps. It is cheaper than a trace.
+class StepListener final : public PropertyOf<StepListener> {
+ public:
+  StepListener(const ScriptedSteps& steps, std::vector<FactEvent>& kept)
+      : steps_(&steps), kept_(&kept) {}
+  std::string_view name() const override { return "scripted_steps"; }
+  std::vector<const FactType*> facts() const override { return steps_->facts; }
+  void on_fact(const FactEvent& event, Report& /*report*/) override { kept_->push_back(event); }
+
+ private:
+  const ScriptedSteps* steps_;
+  std::vector<FactEvent>* kept_;
+};
+
 // Tracing slows a run down, so only a written fault is worth it.
 RunResult drive_and_watch_faults(const Scenario& sampled, const RunSpec& spec,
                                  const RunWatch& watch, const Steering& steering) {
@@ -105,11 +119,19 @@ JudgedRun execute(const Scenario& sampled, RunSpec spec, const RunWatch& watch,
                   const Steering& steering) {
   Activity activity;
   activity.watch(spec);
+  std::vector<FactEvent> step_facts;
+  for (size_t i = 0; i < sampled.groups.size(); ++i) {
+    const ScenarioGroup& group = sampled.groups[i];
+    if (!group.scripted_steps.judge || group.scripted_steps.judge(group.plan, {}).empty()) continue;
+    spec.groups[i].properties.emplace_back(
+        [listener = StepListener(group.scripted_steps, step_facts)] { return listener.clone(); });
+  }
   const size_t properties = spec.group().properties.size();
   if (steering.add_listeners) steering.add_listeners(spec);
   spec.group().listeners = spec.group().properties.size() - properties;
-  return judged_run(sampled, drive_and_watch_faults(sampled, spec, watch, steering), activity,
-                    steering.replaces_faults);
+  RunResult result = drive_and_watch_faults(sampled, spec, watch, steering);
+  result.detail.step_facts = std::move(step_facts);
+  return judged_run(sampled, std::move(result), activity, steering.replaces_faults);
 }
 
 SharedPrefix::SharedPrefix(const Scenario& sampled, RunSpec spec)

@@ -5,6 +5,7 @@
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/disk/disk_effect.h"
+#include "sim/explore/campaign/campaign.h"
 #include "sim/fault/fault_table.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/in_vain.h"
@@ -21,6 +22,7 @@ constexpr const char *kSingleServer = "/single server", *kLimited = "/max_down";
 constexpr const char* kCommand = "/command";
 // These prefixes precede the word of a kind, a written fault, and that fault with its reason.
 constexpr const char *kNamed = "/named:", *kActed = "/acted:", *kIdle = "/idle:";
+constexpr const char* kRare = "/rare:";  // precedes a written fault with FaultEffect::is_rare
 
 bool took_effect(const StruckFault& fault, const FaultRow& row) {
   const bool found_no_node =
@@ -87,6 +89,7 @@ std::map<std::string, uint64_t> observe_requests(const Scenario& sampled, const 
   for (const FaultEffect& fault : written_faults(sampled, result)) {
     const std::string label = fault.pointer + " (" + fault.kind + ")";
     if (fault.has_acted) out[kActed + label] = 1;
+    if (fault.is_rare) out[kRare + label] = 1;
     if (!fault.why_idle.empty() && !fault.may_be_idle && !is_aimed)
       out[kIdle + label + "\n" + fault.why_idle] = 1;
   }
@@ -179,6 +182,7 @@ std::string idle_written_faults(const Evidence& runs) {
     const size_t begin = std::string_view(kIdle).size(), end = key.find('\n');
     const std::string label = key.substr(begin, end - begin);
     if (runs.fault_kinds.contains(kActed + label) || is_listed(label, labels)) continue;
+    if (runs.fault_kinds.contains(kRare + label) && runs.runs < kRunsToReach) continue;
     labels.push_back(label);
     if (reason.empty()) reason = key.substr(end + 1);
   }

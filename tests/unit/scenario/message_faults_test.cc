@@ -216,7 +216,7 @@ TEST_F(SelectedMessages, MistakesAreReported) {
     std::string report;
     try {
       const Scenario scenario = with_faults(faults);
-      for (const Problem& warning : run_warnings(scenario, run_seed(scenario), {}, false)) {
+      for (const Problem& warning : run_warnings(scenario, run_seed(scenario), false)) {
         report += warning.text();
       }
     } catch (const InputError& error) {

@@ -53,14 +53,10 @@ std::string errors(const std::string& members) {
 std::string warnings(const std::string& members) {
   const Scenario scenario = raft(members);
   RunResult result = traced(scenario);
-  Heeded heeded;
   UnusedFaults unused;
-  for (const TraceEvent& event : result.trace) {
-    heeded.take(event);
-    unused.take(event);
-  }
+  for (const TraceEvent& event : result.trace) unused.take(event);
   unused.mark(result.struck);
-  return text_of(run_warnings(scenario, result, heeded, false));
+  return text_of(run_warnings(scenario, result, false));
 }
 
 std::string timeline(const std::string& faults) {
@@ -243,19 +239,6 @@ TEST(Warnings, FaultsWithAnEffectAreNot) {
       {"at": "1s", "pause": "n1", "for": "200ms"}, {"at": "1100ms", "pause": "n1", "for": "200ms"},
       {"at": "1s", "crash": "n2", "for": "200ms"}, {"at": "1100ms", "crash": "n2"}])"),
             "");
-}
-
-TEST(Warnings, OperatorStepsThatDidNothingAreReported) {
-  const std::string text =
-      warnings(R"("config": {"membership": {"rule": "single", "voters": ["n1", "n2", "n3"]},
-      "admin": [{"ask": "learner", "servers": "n4", "after": "500ms"},
-                {"ask": "add", "servers": "n1"},
-                {"ask": "transfer", "servers": "n4", "attempts": 1},
-                {"ask": "add", "servers": "n5", "after": "9s"}]})");
-  EXPECT_FALSE(says(text, "/config/admin/0"));
-  EXPECT_TRUE(says(text, "/config/admin/1: this \"add\" step changed nothing"));
-  EXPECT_TRUE(says(text, "/config/admin/2: this \"transfer\" step was abandoned"));
-  EXPECT_TRUE(says(text, "/config/admin/3: this \"add\" step was not reached"));
 }
 
 TEST(Timelines, SayWhatHappened) {
