@@ -168,6 +168,7 @@ std::vector<uint32_t> written_rules(const Scenario& scenario) {
   std::vector<uint32_t> out;
   if (faults == nullptr || is_sampled_setting(scenario, "/faults")) return out;
   for (uint32_t i = 0; i < scenario.faults.size() && i < faults->items.size(); ++i) {
+    if (scenario.repro() != nullptr && !has_value_from_option(faults->items[i])) continue;
     if (!scenario.requested.has_generated_rules || faults->items[i].place.line == 0)
       out.push_back(i);
   }
@@ -205,19 +206,19 @@ void add_overrides(const Scenario& scenario, const RunResult& result,
 // An entry that never fired has its reason in the story's account.
 void add_story_faults(const Scenario& scenario, const RunResult& result,
                       std::vector<FaultEffect>& out) {
-  const Value* events = scenario.tree.find("events");
-  if (!scenario.story || events == nullptr) return;
+  if (!scenario.story) return;
   std::set<uint32_t> injected;
   for (const StruckFault& fault : result.struck) injected.insert(fault.id.rule);
   for (const StoryNote& note : result.story_notes) {
     if (note.kind == StoryNote::Kind::missed) injected.erase(story_rule(note.entry));
   }
   for (const FaultRule& rule : scenario.story->rules) {
-    const uint32_t index = entry_of_rule(rule.id);
-    if (!injected.contains(rule.id) || index >= events->items.size()) continue;
+    const std::string pointer = scenario.story->pointer(entry_of_rule(rule.id));
+    const Value* entry = scenario.tree.at_pointer(pointer);
+    if (!injected.contains(rule.id) || entry == nullptr) continue;
     out.push_back(outcome_of(rule, rule.id, scenario, result, true));
-    out.back().place = events->items[index].place;
-    out.back().pointer = "/events/" + std::to_string(index);
+    out.back().place = entry->place;
+    out.back().pointer = pointer;
   }
 }
 
@@ -254,7 +255,7 @@ void add_steps(const Scenario& scenario, const RunResult& result, std::vector<Fa
   if (!result.detail.step_facts || !has_ended(scenario, result)) return;
   for (const ScriptedStep& step : written_steps(scenario, *result.detail.step_facts)) {
     out.push_back({scenario.tree.at_pointer(step.pointer)->place, step.pointer, step.kind,
-                   step.why_idle.empty(), step.why_idle, false, is_sampled(scenario)});
+                   step.why_idle.empty(), step.why_idle, false, true, is_sampled(scenario)});
   }
 }
 
@@ -296,7 +297,8 @@ void note_impossible_faults(const Scenario& scenario, Reading& reading) {
   for (const uint32_t i : written_rules(scenario)) {
     const At list{*scenario.tree.find("faults"), nullptr, "/faults"};
     const FaultRule& rule = scenario.faults[i];
-    if (may_find_nothing(rule.action)) continue;
+    if (may_find_nothing(rule.action) || !is_demanded(scenario, list.element(i).pointer()))
+      continue;
     if (too_late(rule, scenario) && !may_vary(scenario, "/duration")) {
       reading.problem(
           list.element(i),
@@ -308,7 +310,9 @@ void note_impossible_faults(const Scenario& scenario, Reading& reading) {
     }
   }
   for (const ScriptedStep& step : written_steps(scenario, {})) {
-    if (!too_late(step.earliest, scenario) || may_vary(scenario, "/duration")) continue;
+    if (!too_late(step.earliest, scenario) || may_vary(scenario, "/duration") ||
+        !is_demanded(scenario, step.pointer))
+      continue;
     return reading.problem(
         scenario.tree.at_pointer(step.pointer)->place, step.pointer,
         "this step comes too late: faults end at " + format_duration(scenario.duration), "",
@@ -340,12 +344,20 @@ bool may_meet_no_work(const Scenario& scenario) {
                        [](const FaultRule& rule) { return UnusedFaults::concerns(rule.action); });
   };
   return (has_any(scenario.faults) || (scenario.story && has_any(scenario.story->rules))) &&
-         scenario.nodes.subject() == TestSubject::protocol && scenario.repro() == nullptr;
+         scenario.nodes.subject() == TestSubject::protocol &&
+         (scenario.repro() == nullptr || scenario.requested.has_options);
 }
 
 bool is_staged(const Scenario& scenario) {
   return scenario.repro() != nullptr || scenario.has_chosen_faults ||
          scenario.tree.find("playground") != nullptr || has_continuation(scenario.tree);
+}
+
+bool is_demanded(const Scenario& scenario, const std::string& pointer) {
+  if (!is_staged(scenario)) return true;
+  if (!scenario.requested.has_options || scenario.has_chosen_faults) return false;
+  const Value* entry = scenario.tree.at_pointer(pointer);
+  return entry != nullptr && has_value_from_option(*entry);
 }
 
 bool is_sampled(const Scenario& scenario) {
@@ -365,12 +377,15 @@ bool may_find_nothing(const Action& action) {
 }
 
 std::vector<Problem> scenario_mistakes(const Scenario& scenario) {
-  if (is_staged(scenario)) return {};
+  if (is_staged(scenario) && (!scenario.requested.has_options || scenario.has_chosen_faults))
+    return {};
   Reading reading;
   const Value* properties = scenario.tree.find("properties");
   for (size_t i = 0; properties != nullptr && i < properties->items.size(); ++i) {
     const std::string& name = properties->items[i].text;
-    if (!name.starts_with('-') || !is_always_checked(name.substr(1))) continue;
+    if (!name.starts_with('-') || !is_always_checked(name.substr(1)) ||
+        !is_demanded(scenario, "/properties/" + std::to_string(i)))
+      continue;
     reading.problem(
         At{*properties, nullptr, "/properties"}.element(i),
         name.substr(1) + " is always checked, so this entry has no effect", "",
@@ -379,8 +394,10 @@ std::vector<Problem> scenario_mistakes(const Scenario& scenario) {
   // The violation that it expects may well come first.
   if (scenario.expect.verdict == Verdict::pass) note_impossible_faults(scenario, reading);
   std::vector<Problem> out = reading.problems();
-  if (scenario.story)
-    out.insert(out.end(), scenario.story->mistakes.begin(), scenario.story->mistakes.end());
+  if (!scenario.story) return out;
+  for (const Problem& mistake : scenario.story->mistakes) {
+    if (!is_staged(scenario) || !mistake.option.empty()) out.push_back(mistake);
+  }
   return out;
 }
 
@@ -403,7 +420,7 @@ std::vector<Problem> scenario_warnings(const Scenario& scenario) {
 
 std::vector<FaultEffect> written_faults(const Scenario& scenario, const RunResult& result) {
   std::vector<FaultEffect> out;
-  if (scenario.repro() != nullptr) return out;
+  if (scenario.repro() != nullptr && !scenario.requested.has_options) return out;
   for (const uint32_t i : written_rules(scenario)) {
     const FaultRule& rule = scenario.faults[i];
     out.push_back(outcome_of(rule, rule.id == kByPlace ? i : rule.id, scenario, result,
@@ -414,6 +431,11 @@ std::vector<FaultEffect> written_faults(const Scenario& scenario, const RunResul
   add_overrides(scenario, result, out);
   add_story_faults(scenario, result, out);
   add_steps(scenario, result, out);
+  for (FaultEffect& fault : out) fault.is_demanded = is_demanded(scenario, fault.pointer);
+  std::erase_if(out, [&](const FaultEffect& fault) {  // nobody has written these
+    return !fault.is_demanded &&
+           (scenario.repro() != nullptr || fault.pointer.starts_with("/continuation/"));
+  });
   return out;
 }
 
@@ -421,10 +443,11 @@ std::vector<Problem> run_warnings(const Scenario& scenario, const RunResult& res
                                   bool has_verdict) {
   std::vector<Problem> out = unhandled_warnings(result.unhandled);
   if (scenario.repro() != nullptr) return out;
-  const bool decides = has_verdict && !is_staged(scenario) && !is_sampled(scenario);
+  const bool decides = has_verdict && (is_staged(scenario) || !is_sampled(scenario));
   Reading reading;
   for (const FaultEffect& fault : written_faults(scenario, result)) {
-    if (fault.why_idle.empty() || expects_idle_faults(scenario) || (decides && !fault.may_be_idle))
+    if (fault.why_idle.empty() || expects_idle_faults(scenario) ||
+        (decides && fault.is_demanded && !fault.may_be_idle))
       continue;
     reading.problem(fault.place, fault.pointer,
                     "this " + fault.kind + " had no effect in this run: " + fault.why_idle);

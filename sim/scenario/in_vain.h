@@ -1,4 +1,4 @@
-// Settings that have no effect. A saved run is exempt, because shrinking leaves some behind.
+// Settings that have no effect. A saved run's own are exempt, because shrinking leaves some behind.
 #pragma once
 
 #include <map>
@@ -18,6 +18,9 @@ std::vector<Problem> unhandled_warnings(const UnhandledMessages& unhandled);
 // Returns whether nobody has written its faults and entries as a test: the scenario is a saved run
 // or a playground, or Ordain has chosen its faults.
 bool is_staged(const Scenario& scenario);
+// Returns whether the entry at the pointer is meant as a test. In a staged scenario, only those
+// that the user's options have written or changed are.
+bool is_demanded(const Scenario& scenario, const std::string& pointer);
 // Returns whether its seed samples faults or settings, so that other seeds have other runs.
 bool is_sampled(const Scenario& scenario);
 bool expects_idle_faults(const Scenario& scenario);
@@ -38,6 +41,7 @@ struct FaultEffect {
   bool has_acted = false;
   std::string why_idle{};  // empty if it has acted, or need not act in every run
   bool may_be_idle = false;
+  bool is_demanded = true;
   bool is_rare = false;  // many runs may end without it
 };
 std::vector<FaultEffect> written_faults(const Scenario& scenario, const RunResult& result);

@@ -54,6 +54,7 @@ struct RequestedKinds {
   bool are_sampled = false;  // so a single run may lack them
   // The rules of "faults" are Ordain's way to inject them, apart from those that an option has set.
   bool has_generated_rules = false;
+  bool has_options = false;  // the user's own, and not those of a search or of the explorer
 };
 
 // A group of nodes, with everything that is its own.

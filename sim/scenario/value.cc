@@ -1,5 +1,6 @@
 #include "sim/scenario/value.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "sim/base/json_writer.h"
@@ -105,6 +106,11 @@ namespace {
 constexpr size_t kShownValueBytes = 40;
 
 }  // namespace
+
+bool has_value_from_option(const Value& value) {
+  return (value.place.line == 0 && value.place.column > 0) ||
+         std::any_of(value.items.begin(), value.items.end(), has_value_from_option);
+}
 
 std::string describe(const Value& value) {
   switch (value.kind) {

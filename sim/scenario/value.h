@@ -64,6 +64,9 @@ struct Value {
   const Value* at_pointer(std::string_view pointer) const;
 };
 
+// Returns whether an option such as --set has given the value, or a part of it.
+bool has_value_from_option(const Value& value);
+
 // "an object", "the number 7", "the string \"150mss\"", shortened: for "expected ..., got ...".
 std::string describe(const Value& value);
 

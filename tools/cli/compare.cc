@@ -67,7 +67,7 @@ bool spares_a_variant(const Conclusion& conclusion) {
 // A scenario may allow an idle fault, but then it must be idle in every variant.
 void require_equal_faults(const std::vector<Conclusion>& variants, api::CompareOutcome& outcome) {
   const auto is_spared = [](const Conclusion& one) {
-    return !idle_written_faults(one.evidence).empty();
+    return !idle_written_faults(one.evidence, true).empty();
   };
   const auto spared = std::ranges::find_if(variants, is_spared);
   if (!outcome.conclusion.passed() || spared == variants.end() ||

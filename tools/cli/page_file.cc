@@ -49,11 +49,6 @@ bool has_only_bundled(const Scenario& scenario, const Registry& registry) {
       [&](const ScenarioGroup& group) { return is_bundled_entry(group.protocol, registry); });
 }
 
-bool has_value_from_option(const Value& value) {
-  return (value.place.line == 0 && value.place.column > 0) ||
-         std::any_of(value.items.begin(), value.items.end(), has_value_from_option);
-}
-
 // A recording plays without its scenario, so it leaves out one whose inputs are too large.
 std::string embedded_scenario(const Scenario& scenario, PageContent content) {
   try {

@@ -22,7 +22,8 @@ constexpr const char *kSingleServer = "/single server", *kLimited = "/max_down";
 constexpr const char* kCommand = "/command";
 // These prefixes precede the word of a kind, a written fault, and that fault with its reason.
 constexpr const char *kNamed = "/named:", *kActed = "/acted:", *kIdle = "/idle:";
-constexpr const char* kRare = "/rare:";  // precedes a written fault with FaultEffect::is_rare
+// These precede a written fault that is rare, and one that is not demanded (FaultEffect).
+constexpr const char *kRare = "/rare:", *kStaged = "/staged:";
 
 bool took_effect(const StruckFault& fault, const FaultRow& row) {
   const bool found_no_node =
@@ -90,6 +91,7 @@ std::map<std::string, uint64_t> observe_requests(const Scenario& sampled, const 
     const std::string label = fault.pointer + " (" + fault.kind + ")";
     if (fault.has_acted) out[kActed + label] = 1;
     if (fault.is_rare) out[kRare + label] = 1;
+    if (!fault.is_demanded) out[kStaged + label] = 1;
     if (!fault.why_idle.empty() && !fault.may_be_idle && !is_aimed)
       out[kIdle + label + "\n" + fault.why_idle] = 1;
   }
@@ -173,7 +175,7 @@ std::map<std::string, uint64_t> observe_fault_kinds(const Scenario& sampled,
   return out;
 }
 
-std::string idle_written_faults(const Evidence& runs) {
+std::string idle_written_faults(const Evidence& runs, bool with_staged) {
   using namespace fault_account;
   std::vector<std::string> labels;
   std::string reason;
@@ -183,6 +185,7 @@ std::string idle_written_faults(const Evidence& runs) {
     const std::string label = key.substr(begin, end - begin);
     if (runs.fault_kinds.contains(kActed + label) || is_listed(label, labels)) continue;
     if (runs.fault_kinds.contains(kRare + label) && runs.runs < kRunsToReach) continue;
+    if (runs.fault_kinds.contains(kStaged + label) && !with_staged) continue;
     labels.push_back(label);
     if (reason.empty()) reason = key.substr(end + 1);
   }

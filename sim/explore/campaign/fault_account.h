@@ -17,8 +17,8 @@ std::map<std::string, uint64_t> observe_fault_kinds(const Scenario& sampled,
                                                     const RunResult& result, bool is_aimed);
 
 // These name the faults that acted in none of the runs, with the reason. They return "" if each
-// has.
-std::string idle_written_faults(const Evidence& runs);
+// has. A comparison also needs those of a staged scenario to act.
+std::string idle_written_faults(const Evidence& runs, bool with_staged = false);
 std::string idle_named_kinds(const Evidence& runs);
 
 // Returns the warning about the kinds that were neither named nor written, or "".

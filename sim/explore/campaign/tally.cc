@@ -55,7 +55,8 @@ std::string seed_option_of(const RunSummary& run) {
 
 bool excuses(Tally::Kind kind, VerdictRule rule) {
   if (kind == Tally::Kind::guessed) return rule != VerdictRule::limits;
-  return kind == Tally::Kind::shrunk && row_of(rule).lack != RunLack::nothing;
+  const bool is_about_option = rule == VerdictRule::faults;  // see is_demanded()
+  return kind == Tally::Kind::shrunk && row_of(rule).lack != RunLack::nothing && !is_about_option;
 }
 
 // A test may skip itself by chance, so one run with a test is enough.
@@ -194,17 +195,21 @@ Tally::Tally(const Scenario& scenario, Kind kind)
 void Tally::take_demands(const Scenario& scenario) {
   input_.may_be_idle = input_.is_single_run && (is_staged(scenario) || is_sampled(scenario));
   loses_liveness_check_ = !input_.is_single_run && input_.has_continuation && scenario.liveness.on;
-  if (is_staged(scenario)) return;
+  if (scenario.has_chosen_faults) return;
+  const bool is_written = !is_staged(scenario), is_seed_of_swarm = is_written && input_.may_be_idle;
   mistakes_ = scenario_mistakes(scenario);
-  demands_named_kinds_ = !input_.is_single_run || !scenario.requested.are_sampled;
-  demands_written_faults_ = !input_.may_be_idle && !expects_idle_faults(scenario);
-  demands_sampled_faults_ = demands_written_faults_ && input_.subject == TestSubject::protocol &&
-                            !scenario.unexpanded && scenario.requested.rows.empty();
-  if (input_.may_be_idle || !scenario.story || scenario.story->is_drawn) return;
+  demands_named_kinds_ = (is_written || scenario.requested.has_options) &&
+                         (!input_.is_single_run || !scenario.requested.are_sampled);
+  demands_written_faults_ = !is_seed_of_swarm && !expects_idle_faults(scenario);
+  demands_sampled_faults_ = is_written && demands_written_faults_ &&
+                            input_.subject == TestSubject::protocol && !scenario.unexpanded &&
+                            scenario.requested.rows.empty();
+  if (is_seed_of_swarm || !scenario.story || scenario.story->is_drawn) return;
   for (uint32_t i = 0; i < scenario.story->entries.size(); ++i) {
     const StoryEntry& entry = scenario.story->entries[i];
     const auto& fault = entry.fault.example;
-    if (entry.kind == StoryEntry::Kind::wait || (fault && may_find_nothing(fault->action)))
+    if (entry.kind == StoryEntry::Kind::wait || (fault && may_find_nothing(fault->action)) ||
+        !is_demanded(scenario, scenario.story->pointer(i)))
       continue;
     input_.demanded_entries.push_back(i);
     if (entry.is_check()) demanded_checks_.push_back(i);

@@ -225,6 +225,7 @@ Scenario GivenInputs::load_file(const std::string& path, const ScenarioRequest& 
     }
     if (!loaded) continue;
     if (request.is_for_token) return std::move(*loaded);
+    loaded->requested.has_options = !request.settings.empty() || !request.faults.empty();
     refuse_unmet_settings(*loaded, request, registry_);
     // A file's own mistakes leave it undecided instead, so that an older file still opens.
     if (!request.settings.empty() && !scenario_mistakes(*loaded).empty() &&
