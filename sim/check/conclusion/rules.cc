@@ -151,6 +151,14 @@ std::string unjudged_expectations(const RuleInput& in) {
          (labels.size() == 1 ? "" : more) + "; set a later /continuation/until";
 }
 
+std::string cancelled_liveness(const RuleInput& in) {
+  const Evidence& sum = *in.evidence;
+  if (in.is_single_run || !in.has_continuation || !in.checks_liveness) return "";
+  if (sum.recovered_runs + sum.detail.runs_without_liveness_property > 0) return "";
+  return R"("continuation" cancelled the liveness check in every run; )"
+         R"(remove that key, or set "liveness" to false)";
+}
+
 // The saved runs of an older engine do not say what held in them.
 std::string story(const RuleInput& in) {
   const StoryEvidence& sum = in.evidence->story;
@@ -188,7 +196,7 @@ constexpr RuleRow kRules[] = {
     {Id::replay, failed},
     {Id::limits, undecided},
     {Id::checkers, undecided},
-    {Id::liveness, undecided},
+    {Id::liveness, undecided, At::campaign, all, Lack::nothing, cancelled_liveness},
     {Id::results, undecided, At::reported, all, Lack::results},
     {Id::operations, undecided, At::input, programs, Lack::results, operations},
     {Id::some_success, undecided, At::input, programs, Lack::results, some_success},

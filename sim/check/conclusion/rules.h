@@ -46,7 +46,7 @@ struct RuleInput {
   std::string idle_fault{};                  // which named fault acted in no run, and why
   // A setting that the default swarm's faults would have outlasted, but for the cost.
   std::string time_beyond_faults{};
-  bool has_continuation = false;
+  bool has_continuation = false, checks_liveness = false;
   bool needs_inputs = false;  // each of the user's properties must have had something to check
 };
 

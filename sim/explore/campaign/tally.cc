@@ -178,6 +178,7 @@ Tally::Tally(const Scenario& scenario, Kind kind)
   input_.story_has_checks =
       scenario.story ? scenario.story->has_checks() : draws_story(scenario.tree);
   input_.has_continuation = has_continuation(scenario.tree);
+  input_.checks_liveness = scenario.liveness.on;
   input_.may_be_blocked |= input_.story_has_checks;
   // A story need not concern every property.
   input_.needs_inputs = kind == Kind::search || (kind == Kind::seeds && !scenario.story) ||
@@ -194,7 +195,6 @@ Tally::Tally(const Scenario& scenario, Kind kind)
 // Notes the faults and entries that must act in some run.
 void Tally::take_demands(const Scenario& scenario) {
   input_.may_be_idle = input_.is_single_run && (is_staged(scenario) || is_sampled(scenario));
-  loses_liveness_check_ = !input_.is_single_run && input_.has_continuation && scenario.liveness.on;
   if (scenario.has_chosen_faults) return;
   const bool is_written = !is_staged(scenario), is_seed_of_swarm = is_written && input_.may_be_idle;
   mistakes_ = scenario_mistakes(scenario);
@@ -318,12 +318,6 @@ void Tally::apply_campaign_rules() {
     input_.idle_fault = idle_sampled_faults(sum);
   if (demands_named_kinds_ && input_.idle_fault.empty()) input_.idle_fault = idle_named_kinds(sum);
   outcome_.objections = apply_rules(input_, RuleScope::campaign, RuleScope::campaign);
-  if (loses_liveness_check_ &&
-      sum.recovered_runs + sum.detail.runs_without_liveness_property == 0) {
-    outcome_.objections.push_back({VerdictRule::liveness,
-                                   R"("continuation" cancelled the liveness check in every run; )"
-                                   R"(remove that key, or set "liveness" to false)"});
-  }
   std::erase_if(outcome_.objections,
                 [&](const VerdictReason& reason) { return excuses(kind_, reason.rule); });
 }

@@ -37,7 +37,7 @@ class Tally {
   std::vector<std::string> reach_;
   bool draws_settings_, is_lone_command_;
   bool demands_written_faults_ = false, demands_named_kinds_ = false;
-  bool demands_sampled_faults_ = false, loses_liveness_check_ = false;
+  bool demands_sampled_faults_ = false;
   std::vector<uint32_t> demanded_checks_;  // the expectations among RuleInput::demanded_entries
   std::vector<Problem> mistakes_;
   std::vector<NodeId> cluster_clients_;
