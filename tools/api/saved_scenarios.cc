@@ -4,12 +4,14 @@
 #include <set>
 
 #include "sim/base/quirks/campaigns.h"
+#include "sim/base/quirks/scenarios.h"
 #include "sim/base/strings.h"
 #include "sim/explore/campaign/system_campaign.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/prepare_groups.h"
 #include "sim/scenario/saved_inputs.h"
 #include "sim/scenario/story/playground.h"
+#include "sim/scenario/swarm/pinned_settings.h"
 #include "tools/api/loading/given_inputs.h"
 #include "tools/files/portable_scenario.h"
 
@@ -59,6 +61,11 @@ bool is_same_request(Value saved, EngineRules rules, const Scenario& typed,
   Value written = typed.unexpanded ? *typed.unexpanded : typed.tree;
   if (typed.rules() == rules && saved.find("fault_semantics") == nullptr)
     written.erase("fault_semantics");
+  for (const char* key : {"delay", "loss"}) {
+    if (!rules.has(quirk::swarms_improve_links)) break;
+    limit_swarm_links(saved, key);
+    limit_swarm_links(written, key);
+  }
   if (typed.unexpanded && saved.find("swarm") != nullptr) {
     const Value &swarm = *saved.find("swarm"), &asked = *written.find("swarm");
     const auto had = kinds_in_swarm(swarm), has = kinds_in_swarm(*typed.tree.find("swarm"));

@@ -5,6 +5,7 @@
 #include <optional>
 #include <set>
 
+#include "sim/base/quirks/scenarios.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/seed_token.h"
@@ -196,6 +197,12 @@ Scenario load_for_seed(const Registry& registry, const std::string& path, Scenar
   if (auto replaced = replaced_scenario_of(token, registry, path, request))
     return std::move(*replaced);
   Scenario main = load_main_for(token, registry, path, request, inputs);
+  const Value* network = main.tree.find("network");
+  if (token.rules.has(quirk::swarms_improve_links) && !belongs_to(token, main) &&
+      network != nullptr && has_value_from_option(*network)) {
+    request = with_rules(std::move(request), token.rules);
+    main = load_request(registry, path, request, inputs);
+  }
   if (!inputs.empty() || belongs_to(token, main)) return main;
   for (CampaignScenario& each : further_scenarios(registry, path, request, main)) {
     if (each.detail.has_options == changes_scenario(request) && belongs_to(token, each.scenario))

@@ -35,6 +35,8 @@ inline constexpr Quirk status_hides_later_value = ended_by("0.12");
 inline constexpr Quirk untyped_conditions = ended_by("0.12");
 // The default swarm crashes no client without a disk, and healing restarts every client.
 inline constexpr Quirk clients_never_die = ended_by("0.15");
+// A swarm's faults and sampled links may be better than --delay and --loss.
+inline constexpr Quirk swarms_improve_links = ended_by("0.15");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/quirks/playgrounds.h"
+#include "sim/base/quirks/scenarios.h"
 #include "sim/scenario/loader.h"
 #include "sim/scenario/release_number.h"
 #include "sim/scenario/repro.h"
@@ -149,6 +150,11 @@ Scenario resolve_request(Value tree, const std::string& source, const Registry& 
   if (predates_spare(request, tree)) tree = without_spare(std::move(tree));
   apply_setting_list(tree, request.settings);
   if (!request.settings.empty()) to_standard_form(tree, source, registry, ambiguities);
+  for (const TreeSetting& setting : request.settings) {
+    if (setting.is_named() && setting.is_within("network") &&
+        !rules_of_tree(tree).has(quirk::swarms_improve_links))
+      limit_swarm_links(tree, pointer_steps(setting.pointer).back());
+  }
   if (warnings != nullptr) *warnings = ambiguity_warnings(tree, request.settings, ambiguities);
   enable_host_setting(tree, registry, "crash_points", mentions_crash_point);
   enable_host_setting(tree, registry, "stalls", mentions_thread_fault);

@@ -11,4 +11,8 @@ namespace ordain {
 // Returns whether it had any. The default swarm adds none for a key that an option has set.
 bool pin_setting(Value& swarm, const std::string& pointer);
 
+// Keeps the swarm's link faults and sampled links from being better than the network's `key`, if
+// that is "delay" or "loss". The default swarm derives its own from the network.
+void limit_swarm_links(Value& tree, const std::string& key);
+
 }  // namespace ordain
