@@ -73,7 +73,7 @@ void warn_of_real_randomness(const std::string& file) {
   thread_local std::set<std::string> named;
   if (!named.insert(file).second) return;
   report_warning(file + " " + runner::processor::kHost.unpatched_file +
-                 "; check the program with --verify");
+                 "; a seed may therefore not repeat its run");
 }
 
 // A program that keeps the temporary folder alive, and limits the forks that copies of runs make.

@@ -10,7 +10,6 @@
 #include "sim/fault/maintenance.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/settings.h"
-#include "tools/files/warnings.h"
 #include "tools/programs/job_span.h"
 #include "tools/programs/prepared_cluster.h"
 #include "tools/programs/runner/code/sites.h"
@@ -183,9 +182,6 @@ class NemesisRules {
 
   // Stalls slow a program down, so some runs have none.
   void add_stalls() {
-    if (const std::string why = runner::why_no_code_sites(); !why.empty()) {
-      report_warning("threads stall only at system calls: " + why);
-    }
     add_rule(Value::object().with("at", duration_value(start_)),
              Value::object()
                  .with("stall", Value::string("all"))

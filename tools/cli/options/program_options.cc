@@ -8,7 +8,6 @@
 #include "tools/cli/options/shipped_paths.h"
 #include "tools/cli/subcommands.h"
 #include "tools/files/command_line.h"
-#include "tools/files/warnings.h"
 
 namespace ordain::cli {
 namespace {
@@ -160,11 +159,6 @@ std::optional<programs::ClusterDefaults> bind_programs(const ProgramOptions& opt
         options.names_command()
             ? whole.bind_command(options.arguments, options.environment, earlier)
             : whole.bind_cluster(options.cluster, options.variables, earlier);
-    if (bound.defaults.has_earlier_build) {
-      report_warning(
-          "using the earlier build that the saved run recorded; the new build has the same sources "
-          "but other results, so test it with `replay --expect-pass` or a new campaign");
-    }
     registry.replace(std::move(bound.protocol));
     return std::move(bound.defaults);
   }

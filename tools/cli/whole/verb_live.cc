@@ -93,18 +93,6 @@ std::vector<std::string> node_command(const ScenarioOptions& scenario, const std
   return out;
 }
 
-void warn_of_omitted_faults(Printer& printer, const Scenario& loaded) {
-  if (!loaded.buggify.zero()) {
-    printer.warn(warnings_about(
-        loaded, {{"/buggify", "BUGGIFY points do not fire in a live run", "", "use `run`"}}));
-  }
-  refuse_byzantine(loaded, "live mode");  // only the default swarm's rule is left out
-  if (!find_byzantine_fault(loaded.tree).empty()) {
-    printer.warn(warnings_about(
-        loaded, {{"/swarm", "no server is Byzantine in a live run", "", "use `run` or `fuzz`"}}));
-  }
-}
-
 constexpr const char* kTypedForms =
     R"(Type one fault per line, such as `crash leader`, `restart crashed`, `heal`,
 `partition {"isolate": "n3"}` or `{"pause": "leader", "for": "2s"}`.
@@ -168,7 +156,7 @@ Report LiveJob::execute() {
     printer.warn(warnings_about(
         loaded, {{"--save-repro", "a live run has no repro", "", "use --record FOLDER"}}));
   }
-  warn_of_omitted_faults(printer, loaded);
+  refuse_byzantine(loaded, "live mode");  // before any file is replaced
   std::optional<TemporaryFolder> temporary;
   if (record.empty()) {
     temporary.emplace("live");
@@ -227,6 +215,10 @@ LiveJob::LiveJob(LiveCommand& parsed, Printer& to) : JobOf(parsed, to) {
   Scenario loaded = command.as.empty()
                         ? load(source)
                         : api::load_request(registry, source.path, source.request, source.inputs);
+  if (!loaded.buggify.zero()) {  // a seed of a swarm may lack what the swarm samples
+    throw InputError(loaded.source, Problem{"/buggify", "live mode does not support BUGGIFY points",
+                                            "", "use `run` or `fuzz`, or add --set buggify=0"});
+  }
   // The nodes cannot read this process's pipes, so all of them use a copy.
   repeatable_ = source.repeatable(loaded);
   if (repeatable_.path != source.path) loaded = api::load(registry, repeatable_.path);
