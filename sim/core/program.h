@@ -117,6 +117,7 @@ struct ProgramOutput {
   int64_t delay_time = 0;  // that the random delays of this step add; those that overlap count once
   bool skips_leak_check = false;  // the runner has turned off the leak checker of some process
   RecentSwitches switches{};      // of this step
+  bool has_own_threads = false;   // some process has started a thread that is worth switching
 };
 
 class Program {

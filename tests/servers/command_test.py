@@ -188,9 +188,7 @@ class Verdicts(Project):
             return [sorted(set(rule) - {"at", "share_of_runs"}) for rule in scenario["faults"]]
         report = self.ordain("test --runs 3 -j 1 --time-limit 60 -- ./flaky 0")
         self.assertEqual(faults(), [])
-        if "--faults switch" in report:  # only x86-64 has them
-            # This script has no second thread.
-            self.assertIn("switch had no effect", flat(self.ordain(row(report, "next"), 4)))
+        self.assertIn("--faults stall", row(report, "next"))  # it has no thread to switch
         report = self.ordain("test --runs 3 --faults stall --time-limit 60 -- ./flaky 0")
         self.assertNotIn("--faults stall", report)
         self.assertEqual(faults(), [["stall"]])

@@ -13,6 +13,7 @@ void Interference::take(const ProgramOutput& output, LocalTime now) {
   excess_ = excess_ + Duration{output.delay_time} * 2;
   delay_time_ = delay_time_ + Duration{output.delay_time};
   skips_leak_check_ = skips_leak_check_ || output.skips_leak_check;
+  has_own_threads_ = has_own_threads_ || output.has_own_threads;
 }
 
 // A command that is still running has hung, unless the delays have filled much of its whole time.

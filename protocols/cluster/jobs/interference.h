@@ -9,6 +9,7 @@
 namespace ordain::cluster {
 
 inline constexpr const char* kLeaksUnchecked = "leaks_not_checked";  // a probe
+inline constexpr const char* kStartedThreads = "started_threads";    // likewise
 
 // Tells the command's node, before it starts the command, that this run is a rerun.
 struct ChangeDelays {
@@ -26,13 +27,14 @@ class Interference {
   bool has_long_delays() const;
   Duration delay_time() const { return delay_time_; }
   bool skips_leak_check() const { return skips_leak_check_; }
+  bool has_own_threads() const { return has_own_threads_; }
 
  private:
   Duration delay_time_{};
   // By how much the delays exceed all other time, in the period until now where that is most.
   Duration excess_{}, largest_excess_{};
   LocalTime last_step_{};
-  bool skips_leak_check_ = false;
+  bool skips_leak_check_ = false, has_own_threads_ = false;
 };
 
 }  // namespace ordain::cluster

@@ -401,6 +401,7 @@ void RecoveryPolicy::judge_interference(const PolicyContext& run) const {
   const Interference& changes = command->interference();
   Report& report = run.monitor.report();
   if (changes.skips_leak_check()) report.probe(kLeaksUnchecked);
+  if (changes.has_own_threads()) report.probe(kStartedThreads);
   if (const std::string line = command->lack_of_tests(); !line.empty())
     report.probe(std::string(kRanNoTest) + line);
   if (!has_only_failed_exit(report)) return;

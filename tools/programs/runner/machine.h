@@ -375,6 +375,7 @@ struct Machine {
   std::vector<std::string> real_randomness;        // for ProgramOutput
   std::vector<SanitizerReport> sanitizer_reports;  // likewise
   bool skips_leak_check = false;                   // likewise
+  bool has_own_threads = false;                    // likewise
   Gaps gaps;
   bool has_missed_path = false;  // the last call named a missing file outside the working folder
   const char* reached_host_limit = nullptr;  // its name

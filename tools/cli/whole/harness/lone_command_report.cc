@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "protocols/cluster/jobs/interference.h"
 #include "protocols/cluster/jobs/lone_command.h"
 #include "protocols/cluster/layout.h"
 #include "sim/base/strings.h"
@@ -182,8 +183,11 @@ std::string LoneCommandReport::next_row(const ArgumentList& flags) const {
 }
 
 // Switches come first, because a stall can also fail a correct test.
-std::string LoneCommandReport::untried_rows(uint64_t runs, const std::string& faults) const {
-  if (faults.empty() && runner::why_no_code_sites().empty()) {
+std::string LoneCommandReport::untried_rows(const ScenarioOutcome& outcome,
+                                            const std::string& faults) const {
+  const uint64_t runs = outcome.runs;
+  if (faults.empty() && outcome.probes.contains(cluster::kStartedThreads) &&
+      runner::why_no_code_sites().empty()) {
     return labelled(palette_, "not tried", "switches between threads, which expose races") +
            next_row(campaign_flags(runs, "switch"));
   }
@@ -343,7 +347,7 @@ std::string LoneCommandReport::of_campaign(const FuzzReport& report, const std::
          seed_rows;
   if (!report.conclusion.passed())
     return out + slowdown_rows(outcome.probes, campaign_flags(outcome.runs, faults));
-  return out + untried_rows(outcome.runs, faults);
+  return out + untried_rows(outcome, faults);
 }
 
 }  // namespace ordain::cli

@@ -237,6 +237,11 @@ Outcome create_child(Call& call, const Tracee::Arguments& request) {
   std::optional<Tracee> tracee = call.tracee.clone(flags & kRealCloneFlags, stack, storage);
   if (!tracee) return call.answer(-EINVAL);
   tracee->skip_call(0);
+  if (is_thread && !serves_sanitizer && !machine.has_own_threads) {
+    // In Java and JavaScript, switches reach only the runtime.
+    const std::string program = link_target(proc_entry(call.process.real, "exe"));
+    machine.has_own_threads = !program.ends_with("/java") && !program.ends_with("/node");
+  }
   const int id = machine.next_id++;
   Thread& child = is_thread
                       ? machine.threads[id] = {*tracee, id, call.process.id}
