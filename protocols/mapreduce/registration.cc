@@ -348,7 +348,8 @@ Table<TableFormat> table_format_keys() {
              "whether a table's first row names its columns; not set: it does, but a table whose "
              "first row may be data is refused")
       .field("total", &TableFormat::total,
-             "whether a table has a row of totals, which is left out; not set: a table that may "
+             "whether a table has rows of totals or means, which are left out; not set: a table "
+             "that may "
              "have one is refused")
       .field("decimal", &TableFormat::decimal,
              "the decimal mark in a table; not set: a point, or a comma that is detected between "

@@ -20,7 +20,7 @@ struct TableFormat {
   std::string input;  // the one that it applies to; empty: all
   std::string separator;
   std::optional<bool> header;
-  std::optional<bool> total;  // the last row is one, and is left out
+  std::optional<bool> total;  // it has rows of totals, which are left out
   std::optional<DecimalMark> decimal;
   std::optional<uint32_t> skip;      // lines above the table
   std::vector<std::string> columns;  // to keep, by name or number

@@ -4,8 +4,6 @@
 #include <string>
 
 #include "protocols/mapreduce/job/number.h"
-#include "protocols/mapreduce/job/records.h"
-#include "sim/base/decimal.h"
 
 namespace ordain::mapreduce {
 namespace {
@@ -75,13 +73,6 @@ SeparatorGuess best_separator(std::vector<SeparatorFit> fits) {
   return {best.separator, fits[1].separator};
 }
 
-// Returns 0 for a text that is no number. Sums of these may wrap around.
-uint64_t field_in_millionths(std::string_view field, bool decimal_commas) {
-  const std::string converted = decimal_commas ? with_decimal_point(field) : "";
-  const auto number = parse_fixed_point(converted.empty() ? field : converted, 6);
-  return static_cast<uint64_t>(number.value_or(FixedPoint{}).value);
-}
-
 }  // namespace
 
 std::vector<Row> sample_rows(std::string_view text, char separator, uint64_t first_line) {
@@ -142,35 +133,6 @@ std::string with_decimal_point(std::string_view text) {
   }
   if (comma < text.size()) out.append(".").append(text.substr(comma + 1));
   return Number::parse(out) ? out : "";
-}
-
-size_t terms_of_total(std::string_view records, bool decimal_commas) {
-  struct Column {
-    uint64_t total = 0, sum = 0;
-    size_t terms = 0;
-  };
-  if (records.size() < 2) return 0;
-  const size_t last = records.rfind('\n', records.size() - 2) + 1;
-  std::vector<Column> columns;
-  for_each_word(records.substr(last), [&](std::string_view field) {
-    columns.push_back({field_in_millionths(field, decimal_commas)});
-  });
-  if (columns.size() > 1) columns[0].total = 0;  // the key
-  Records above(records.substr(0, last));
-  for (std::string_view line; above.next(line);) {
-    for (size_t i = 0; i < columns.size() && !line.empty(); ++i) {
-      const std::string_view field = take_word(line);
-      if (columns[i].total == 0) continue;
-      const uint64_t term = field_in_millionths(field, decimal_commas);
-      columns[i].sum += term;
-      columns[i].terms += term != 0;
-    }
-  }
-  size_t out = 0;
-  for (const Column& column : columns) {
-    if (column.sum == column.total) out = std::max(out, column.terms);
-  }
-  return out;
 }
 
 }  // namespace ordain::mapreduce

@@ -1,4 +1,4 @@
-// Detects a table's separator from its first rows, and a row of totals.
+// Detects a table's separator from its first rows.
 #pragma once
 
 #include <cstdint>
@@ -30,9 +30,5 @@ bool is_named_like_table(std::string_view file);
 
 // Returns "1234.5" for "1234,5" and "1.234,5", and "" for a text that is no such number.
 std::string with_decimal_point(std::string_view text);
-
-// Returns how many records, other than 0, add up to the last record's number in some column; 0 if
-// there is no such column. The records are those of fields.h.
-size_t terms_of_total(std::string_view records, bool decimal_commas);
 
 }  // namespace ordain::mapreduce

@@ -10,6 +10,7 @@
 #include "protocols/mapreduce/job/number.h"
 #include "protocols/mapreduce/job/records.h"
 #include "protocols/mapreduce/job/table_guess.h"
+#include "protocols/mapreduce/job/totals.h"
 #include "sim/base/quirks/protocols.h"
 #include "sim/base/text.h"
 
@@ -64,12 +65,11 @@ bool is_called_total(const std::string& label) {
   return label == "total" || label == "totals" || label == "grand total" || label == "subtotal";
 }
 
-// Three small numbers such as 1, 2 and 3 are no evidence of a total, unless its label is.
-bool ends_with_total(const std::string& label, std::string_view records, char separator) {
-  bool labelled = label.empty();
-  for (const char* part : {"tot", "sum", "som", "gesamt", "subtotal", "overall"})
-    labelled = labelled || label.starts_with(part);
-  return terms_of_total(records, separator == ';') >= (labelled ? 2 : 3);
+bool may_label_total(const std::string& label) {
+  bool out = label.empty();
+  for (const char* part : {"tot", "sum", "som", "gesamt", "overall", "average", "avg", "mean"})
+    out = out || label.starts_with(part);
+  return out || label.find("total") != label.npos;
 }
 
 class TableReader {
@@ -276,7 +276,8 @@ class TableReader {
   }
 
   std::string convert() {
-    std::string out, first_key, last_key;
+    std::string out;
+    std::vector<bool> is_marked;
     std::set<size_t> totals;  // by their position among the records
     RowReader reader(text_, separator_, first_line_);
     Row row;
@@ -291,24 +292,26 @@ class TableReader {
       for (size_t i = 0; columns_.empty() && i < width; ++i) append_column(row, i, out);
       out.back() = '\n';
       origin_.fields = std::max(origin_.fields, columns_.empty() ? width : columns_.size());
-      last_key = ascii_lower(row.fields[0]);
-      if (origin_.lines.empty()) first_key = last_key;
-      if (is_called_total(last_key)) totals.insert(origin_.lines.size());
+      const std::string label = ascii_lower(row.fields[0]);
+      is_marked.push_back(may_label_total(label));
+      if (is_called_total(label)) totals.insert(origin_.lines.size());
       origin_.lines.push_back(row.line);
     }
-    if (out.empty() || !format_.total.value_or(true)) return out;
-    const size_t last = origin_.lines.size() - 1, second = out.find('\n') + 1;
-    if (ends_with_total(last_key, out, separator_)) {
-      totals.insert(last);
-    } else if (ends_with_total(first_key, out.substr(second) + out.substr(0, second), separator_)) {
-      totals.insert(0);
-    }
-    if (format_.total) return without_records(out, totals.empty() ? std::set{last} : totals);
-    if (!totals.empty()) {
-      doubt(origin_.lines[*totals.begin()], "total", "this row may be a total of the others",
-            R"(set "total" to true to leave it out, or to false if it is data)");
-    }
-    return out;
+    if (out.empty() || !format_.total.value_or(!reads_doubtful_)) return out;
+    totals.merge(find_totals(out, is_marked, separator_ == ';'));
+    if (!format_.total && !totals.empty()) refuse_totals(totals);
+    if (!format_.total) return out;
+    return without_records(out, totals.empty() ? std::set{origin_.lines.size() - 1} : totals);
+  }
+
+  [[noreturn]] void refuse_totals(const std::set<size_t>& totals) const {
+    std::vector<std::string> others;
+    for (auto at = std::next(totals.begin()); at != totals.end(); ++at)
+      others.push_back("line " + std::to_string(origin_.lines[*at]));
+    refuse(origin_.lines[*totals.begin()], "total",
+           "this row may be a total or mean of other rows" +
+               (others.empty() ? "" : ", and so may " + shortened(ordain::join(others, ", "), 100)),
+           R"(set "total" to true to leave out such rows, or to false if they are data)");
   }
 
   std::string without_records(std::string_view records, const std::set<size_t>& places) {
