@@ -51,7 +51,7 @@ struct Config : Planted<Mutant> {
   Duration within{};                        // how long the program may take; 0: as long as it likes
 
   mutable std::vector<Problem> data_warnings;  // from the serial evaluation (check_data.h)
-  mutable std::string omission;                // likewise; it leaves every run undecided
+  mutable std::string omission;                // likewise; no job may then deliver a result
 
   // Made once for all runs, from what stands above (prepare.h).
   mutable std::shared_ptr<const Program> plan;

@@ -6,6 +6,7 @@
 #include "protocols/rdd/driver.h"
 #include "protocols/rdd/result_lines.h"
 #include "sim/core/job_result.h"
+#include "sim/core/node_undecided.h"
 
 namespace ordain::rdd {
 
@@ -18,6 +19,8 @@ void Driver::end_job(uint32_t action, Ctx& ctx) {
   } catch (const TooMuchData&) {
     return ctx.fact(DataLimitExceeded{asked.stage});
   }
+  if (!ctx.config().omission.empty())
+    throw NodeUndecided("the result omits input: " + ctx.config().omission);
   answers.erase(action);
   backlog.stages.erase(action);
   std::erase(jobs, action);

@@ -35,10 +35,6 @@ void ResultEqualsSerial::compare(uint32_t action, const Outline& result, const F
   report.violated(name(), "\"" + program->actions[action].name + "\" gives " + what, at);
 }
 
-void ResultEqualsSerial::finish(Report& report) {
-  if (!omission.empty()) report.undecided(name(), "the result omits input: " + omission);
-}
-
 void AccumulatorsExact::on(const ProgramEnded& ended, const FactEvent& at, Report& report) {
   if (expected == nullptr || ended.accumulators == hash_of(expected->accumulators)) return;
   report.violated(name(), "the accumulators differ from those of serial evaluation", at);

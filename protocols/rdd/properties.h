@@ -22,14 +22,12 @@ struct ResultEqualsSerial : Hears<ResultEqualsSerial, JobEnded, OutputRead> {
   static constexpr PropertyText kText{"result_equals_serial",
                                       "each action's result equals that of serial evaluation"};
   explicit ResultEqualsSerial(const Config& config)
-      : program(config.plan), expected(config.expected), omission(config.omission) {}
+      : program(config.plan), expected(config.expected) {}
   void on(const JobEnded& ended, const FactEvent& at, Report& report);
   void on(const OutputRead& read, const FactEvent& at, Report& report);
   void compare(uint32_t action, const Outline& result, const FactEvent& at, Report& report);
-  void finish(Report& report) override;
   std::shared_ptr<const Program> program;
   std::shared_ptr<const Reference> expected;
-  std::string omission;
 
   std::string diagnose_violation(const FinalState& state) const override;
   std::optional<uint32_t> wrong_action{};  // the first one
