@@ -139,14 +139,18 @@ void Client::on_liveness_phase(Ctx& ctx) {
   if (awaited_.empty()) invoke_closing(ctx);
 }
 
-// In the workloads without state, only a client that has met a failure needs to see a recovery.
+// In the workloads without state, only a client that has met a failure needs to see a recovery. A
+// server without a client gets an operation in every workload.
 void Client::invoke_closing(Ctx& ctx) {
-  const Workload workload = ctx.config().workload;
+  const Settings& settings = ctx.config();
+  const bool has_further_servers = settings.roster.clients < ctx.servers() &&
+                                   !settings.host.rules.has(quirk::clients_read_one_server);
   const bool is_needed =
-      has_failed_ || (workload != Workload::echo && workload != Workload::unique_ids);
-  std::optional<check::NamedCall> call = closing_call(ctx.config(), closing_);
+      has_failed_ || has_further_servers ||
+      (settings.workload != Workload::echo && settings.workload != Workload::unique_ids);
+  std::optional<check::NamedCall> call = closing_call(settings, closing_);
   if (!call) {
-    call = closing_read(ctx.config(), closing_);
+    call = closing_probe(settings, {closing_.client, closing_.rounds, 0, number_});
     if (call && !moves_to_next_server(ctx)) call.reset();
   }
   if (!call || !is_needed || uptime_of(ctx) > closing_ends_) return await_convergence(ctx);
@@ -173,6 +177,7 @@ void Client::continue_closing(OpPhase phase, Ctx& ctx) {
 
 void Client::await_convergence(Ctx& ctx) {
   stage_ = Stage::converging;
+  story_.finished_servers = 0;
   if (has_final_reads(ctx.config().workload))
     return ctx.set_timer(Timer::final_read, kTimeToConverge);
   if (awaited_.empty()) finish(ctx);
@@ -233,7 +238,8 @@ void Client::invoke_final(Ctx& ctx) {
   }
   invoke({.f = "poll",
           .value = Datum::vector({Datum::vector({Datum::keyword("poll")})}),
-          .is_final = true},
+          .is_final = true,
+          .is_probe = story_.finished_servers > 0},
          ctx);
 }
 

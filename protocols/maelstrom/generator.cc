@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <bit>
 
+#include "sim/base/strings.h"
+
 namespace ordain::maelstrom {
 namespace {
 
@@ -101,14 +103,18 @@ std::optional<check::NamedCall> closing_register_call(const Settings& settings,
   return check::NamedCall{"read", *key};
 }
 
+int64_t closing_value(const Settings& settings, const ClosingStep& step) {
+  const uint64_t slot = (step.rounds + step.failures) * settings.roster.clients + step.client;
+  return static_cast<int64_t>(slot * settings.max_txn_length + 1);
+}
+
 std::optional<check::NamedCall> closing_lane_call(const Settings& settings,
                                                   const ClosingStep& step) {
-  const uint64_t clients = settings.roster.clients, slots = step.rounds * clients;
+  const uint64_t slots = step.rounds * settings.roster.clients;
   const uint64_t length = settings.max_txn_length;
   const auto fresh =
       static_cast<int64_t>(keys_of_lane(settings, 0, slots) * lane_count(settings) + step.client);
-  const auto unique =
-      static_cast<int64_t>((slots + step.failures * clients + step.client) * length + 1);
+  const int64_t unique = closing_value(settings, step);
   if (settings.workload == Workload::kafka) {
     const Datum key{std::to_string(fresh)};
     return check::NamedCall{"send", {}, Datum::vector({micro_operation("send", key, unique)})};
@@ -266,8 +272,21 @@ std::optional<check::NamedCall> closing_call(const Settings& settings, const Clo
   return std::nullopt;
 }
 
-std::optional<check::NamedCall> closing_read(const Settings& settings, ClosingStep step) {
-  step.done = settings.workload == Workload::lin_kv ? 2 : 1;
+// A read is enough only where it must be up to date. Key 0 is the busiest of the first keys.
+std::optional<check::NamedCall> closing_probe(const Settings& settings, ClosingStep step) {
+  const Workload workload = settings.workload;
+  if (step.rounds == 0) return std::nullopt;
+  const int64_t key = 0, unique = closing_value(settings, step);
+  if (workload == Workload::kafka)
+    return check::NamedCall{"send", {}, Datum::vector({micro_operation("send", "0", unique)})};
+  if (workload == Workload::txn_list_append && settings.max_txn_length > 1 &&
+      !is_listed("strict-serializable", settings.consistency_models)) {
+    return check::NamedCall{
+        "txn",
+        {},
+        Datum::vector({micro_operation("append", key, unique), micro_operation("r", key)})};
+  }
+  step.done = workload == Workload::lin_kv ? 2 : is_transactional(workload) ? 1 : 0;
   return closing_call(settings, step);
 }
 

@@ -41,8 +41,9 @@ struct ClosingStep {
 };
 // Returns nullopt after the last operation. Sets and counters have none.
 std::optional<check::NamedCall> closing_call(const Settings& settings, const ClosingStep& step);
-// Returns the first of those operations that only reads, if there is one.
-std::optional<check::NamedCall> closing_read(const Settings& settings, ClosingStep step);
+// Returns the one operation for a server without a client. Its result shows whether that server
+// shares the others' state. `step.failures` must exceed that of all earlier calls.
+std::optional<check::NamedCall> closing_probe(const Settings& settings, ClosingStep step);
 
 // Returns every log that a kafka client may have used before this round.
 std::vector<Datum> kafka_keys_before(const Settings& settings, uint64_t round);

@@ -132,7 +132,8 @@ class LogChecker {
                     send->second);
     }
     Record& known = log.records.try_emplace(record.offset, record).first->second;
-    known.polled |= record.polled;
+    // A server without a client could return a message that no other server knows.
+    known.polled |= record.polled && !operations_[record.operation].is_probe;
     if (known.message != record.message) {
       return report(record, "inconsistent_offsets",
                     ", but " + check_.server(known.operation) + " had message " +
@@ -260,14 +261,17 @@ class LogChecker {
     return out;
   }
 
-  // A final send goes to a key that the clients need not poll.
+  // A final send to the client's own server goes to a key that the clients need not poll.
   void check_all_polled() {
     for (const auto& [key, log] : logs_) {
       for (const auto& [offset, record] : log.records) {
-        if (record.polled || operations_[record.operation].is_final) continue;
+        const Operation& send = operations_[record.operation];
+        if (record.polled || (send.is_final && !send.is_probe)) continue;
         if (const std::optional<uint32_t> poll = exhaustive_poll()) {
-          return report(record, "unseen", ", but no poll returned it, not even the final ones",
-                        poll);
+          return report(record, "unseen",
+                        send.is_probe ? ", but no final poll of a client's own server returned it"
+                                      : ", but no poll returned it, not even the final ones",
+                        send.is_probe ? std::nullopt : poll);
         }
         return check_.undecided(shown(record) +
                                 ", and no poll returned it: it is lost or very late");
