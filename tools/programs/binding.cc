@@ -87,6 +87,18 @@ void refuse_leak_check(const ProgramCommand& command) {
   }
 }
 
+// The output of most of these cannot be told from that of a program without a test framework.
+void refuse_test_listing(const ProgramCommand& command) {
+  for (const std::string& word : command.arguments) {
+    const std::string flag = word.substr(0, word.find('='));
+    if (!is_listed(flag, {"-test.list", "--gtest_list_tests", "--collect-only", "--list-tests",
+                          "--listTests", "--show-only"}))
+      continue;
+    throw InputError(
+        flag, Problem{"", "this flag only lists the tests, so none would run", "", "remove it"});
+  }
+}
+
 Protocol bind_program(const std::string& bin, const std::vector<std::string>& arguments,
                       const std::vector<std::string>& variables, const SavedProgram& saved) {
   const ProgramCommand command = program_command(bin, arguments, variables);

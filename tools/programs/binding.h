@@ -17,6 +17,8 @@ ProgramCommand program_command(const std::string& bin, const std::vector<std::st
 
 // Throws InputError if the command asks for the leak checker, which needs ptrace.
 void refuse_leak_check(const ProgramCommand& command);
+// Throws InputError if it tells a test runner to list its tests instead of running them.
+void refuse_test_listing(const ProgramCommand& command);
 
 // Returns the protocol "maelstrom" with that command as its servers. Throws InputError.
 Protocol bind_program(const std::string& bin, const std::vector<std::string>& arguments,

@@ -20,7 +20,8 @@ void TestCount::take(std::string_view line) {
   read_unittest(line);
   read_tap(without_blanks(line));
   if (line.starts_with("[  PASSED  ] ")) note(!line.ends_with(" 0 tests."), line);  // GoogleTest
-  if (line.starts_with("test result: ok. ")) {                                      // Rust
+  if (line.ends_with(", 0 benchmarks")) note(false, line);  // Rust, with --list
+  if (line.starts_with("test result: ok. ")) {              // Rust
     note(after(line, ". 0 passed; ").find(" 0 measured") == line.npos, before(line, "; finished"));
   }
 }
@@ -51,7 +52,7 @@ void TestCount::read_go(std::string_view line) {
   }
 }
 
-// Reads "1 skipped, 2 deselected in 0.01s".
+// Reads "1 skipped, 2 deselected in 0.01s", and "3 tests collected in 0.01s".
 void TestCount::read_pytest(std::string_view line) {
   const std::string_view counts = before(line, " in ");
   if (!parse_u64(before(after(line, " in "), "."))) return;
@@ -59,7 +60,7 @@ void TestCount::read_pytest(std::string_view line) {
   if (!parse_u64(before(counts, " "))) return;
   const auto has = [&](std::string_view word) { return counts.find(word) != counts.npos; };
   const bool has_run = has("passed") || has("failed");  // also xpassed and xfailed
-  if (has_run || has(" skipped") || has(" deselected")) note(has_run, counts);
+  if (has_run || has(" skipped") || has(" deselected") || has(" collected")) note(has_run, counts);
 }
 
 // A skipped class or subtest counts as skipped but not as run, so the totals can be equal although

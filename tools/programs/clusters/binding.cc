@@ -359,8 +359,10 @@ programs::BoundCluster bind_file(const std::shared_ptr<ClusterFile>& file,
   if (go_test) go_test->replace_command(*file, output_of_job);
   check_programs(*file);
   for (const Role& role : file->servers) {
-    if (!saved.exists())
-      programs::refuse_leak_check(command_of_node(*file, {.node = Node{&role, 1}.name()}));
+    if (saved.exists()) break;
+    const auto command = command_of_node(*file, {.node = Node{&role, 1}.name()});
+    programs::refuse_leak_check(command);
+    if (file->is_lone_command()) programs::refuse_test_listing(command);
   }
   identify_software(*file);
   for (auto& program : file->defaults.server_programs)
