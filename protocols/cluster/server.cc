@@ -278,6 +278,7 @@ void Server::read_log(const ProgramOutput& output, Ctx& ctx) {
 void Server::carry_out(const ProgramOutput& output, Ctx& ctx) {
   read_log(output, ctx);
   note_busy_time(output, ctx);
+  asks_for_leak_check_ = asks_for_leak_check_ || output.asks_for_leak_check;
   if (ctx.config().layout->is_lone_command) {
     interference_.take(output, ctx.monotonic());
     command_output_.add_switches(output.switches);

@@ -48,6 +48,7 @@ class Server {
   void write_json(JsonWriter& out) const { host_.write_json(out, ready_ || host_.has_restarted()); }
   std::shared_ptr<const FileImage> program_folder() const { return host_.folder(); }
   const Interference& interference() const { return interference_; }
+  bool asks_for_leak_check() const { return asks_for_leak_check_; }
   std::string lack_of_tests() const { return command_output_.lack_of_tests(); }
   bool has_usual_delays() const { return delays_ == ThreadDelays::usual; }
 
@@ -76,6 +77,7 @@ class Server {
   JobWatch job_;
   CommandOutput command_output_;  // only of a lone command
   Interference interference_;     // likewise
+  bool asks_for_leak_check_ = false;
   ThreadDelays delays_ = ThreadDelays::usual;
   bool has_more_free_work_ = false;
   bool awaits_job_start_ = false;

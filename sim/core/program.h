@@ -115,9 +115,10 @@ struct ProgramOutput {
   std::vector<SanitizerReport> sanitizer_reports{};
   int64_t busy_time = 0;   // that this step has charged a lone command for its work
   int64_t delay_time = 0;  // that the random delays of this step add; those that overlap count once
-  bool skips_leak_check = false;  // the runner has turned off the leak checker of some process
-  RecentSwitches switches{};      // of this step
-  bool has_own_threads = false;   // some process has started a thread that is worth switching
+  bool skips_leak_check = false;     // the runner has turned off the leak checker of some process
+  RecentSwitches switches{};         // of this step
+  bool has_own_threads = false;      // some process has started a thread that is worth switching
+  bool asks_for_leak_check = false;  // skips_leak_check has overruled a variable
 };
 
 class Program {

@@ -223,6 +223,16 @@ const Server* command_node(const World& world) {
   return servers != nullptr ? &servers->node(world.slot(kCommandNode)) : nullptr;
 }
 
+bool asks_for_leak_check(const World& world) {
+  for (NodeId node(0); node.value < world.size(); ++node.value) {
+    const auto* servers = dynamic_cast<const TypedNodes<Server>*>(&world.table(node));
+    if (servers != nullptr && world.is_up(node) &&
+        servers->node(world.slot(node)).asks_for_leak_check())
+      return true;
+  }
+  return false;
+}
+
 bool has_only_failed_exit(const Report& report) {
   return report.violations().size() == 1 && report.violations()[0].property == kExitsWith0;
 }
@@ -413,6 +423,11 @@ void RecoveryPolicy::judge_interference(const PolicyContext& run) const {
 // Follows the other properties' last checks, because a wrong result is the better evidence.
 void RecoveryPolicy::judge_recovery(const PolicyContext& run) {
   Report& report = run.monitor.report();
+  if (report.violations().empty() && asks_for_leak_check(run.world)) {
+    report.undecided("",
+                     "a program has detect_leaks=1, but LeakSanitizer cannot run under Ordain; "
+                     "remove that option, and check for leaks outside Ordain");
+  }
   if (const auto judges = judges_of_job(run.monitor); !judges.empty()) {
     if (report.violations().size() == 1 && judges.contains(report.violations()[0].property))
       excuse_varying_job(run.world, reruns_, run.result.seed, report);

@@ -376,6 +376,7 @@ struct Machine {
   std::vector<SanitizerReport> sanitizer_reports;  // likewise
   bool skips_leak_check = false;                   // likewise
   bool has_own_threads = false;                    // likewise
+  bool asks_for_leak_check = false;                // likewise
   Gaps gaps;
   bool has_missed_path = false;  // the last call named a missing file outside the working folder
   const char* reached_host_limit = nullptr;  // its name

@@ -13,6 +13,7 @@ namespace ordain::runner {
 namespace {
 
 constexpr char kUbsan[] = "UndefinedBehaviorSanitizer", kUbsanOptions[] = "UBSAN_OPTIONS";
+constexpr char kLsanOptions[] = "LSAN_OPTIONS";
 constexpr std::string_view kUbsanMark = ": runtime error: ";
 constexpr size_t kMostReportLines = 1000, kLongestReportLine = 100'000, kLongestShownText = 200;
 constexpr size_t kShownStacks = 2, kShownFrames = 3;
@@ -174,11 +175,15 @@ std::string SanitizerOutput::variable_for_stacks() const {
   return kUbsanOptions + ('=' + options_in(kUbsanOptions)) + ":print_stacktrace=1" + '\0';
 }
 
-// AddressSanitizer reads this variable after its own, and after the program's defaults.
+// AddressSanitizer reads LSAN_OPTIONS after its own variable, and after the program's defaults.
+std::optional<bool> SanitizerOutput::leak_check() const {
+  const std::optional<bool> last = flag(kLsanOptions, "detect_leaks");
+  return last.has_value() ? last : flag("ASAN_OPTIONS", "detect_leaks");
+}
+
 std::string SanitizerOutput::variable_against_leak_check() const {
-  constexpr char kLsanOptions[] = "LSAN_OPTIONS", kFlag[] = "detect_leaks";
-  if (!flag(kLsanOptions, kFlag).value_or(flag("ASAN_OPTIONS", kFlag).value_or(true))) return "";
-  return kLsanOptions + ('=' + options_in(kLsanOptions)) + ':' + kFlag + "=0" + '\0';
+  if (leak_check() == false) return "";
+  return kLsanOptions + ('=' + options_in(kLsanOptions)) + ":detect_leaks=0" + '\0';
 }
 
 // A runtime also writes to its symbolizer, and tests addresses by writing from them to a pipe.

@@ -21,7 +21,9 @@ class SanitizerOutput {
   // Returns a variable, with its zero byte, that must precede the others for UBSan to print stacks.
   // Returns "" if the user has decided that.
   std::string variable_for_stacks() const;
-  // Likewise returns one that turns off the leak checker, or "" if the user has done that.
+  // Returns whether the variables turn the leak checker on or off, if they mention it.
+  std::optional<bool> leak_check() const;
+  // Returns a variable that turns off the leak checker, or "" if the user has done that.
   std::string variable_against_leak_check() const;
 
   // Returns the reports that this write completes.

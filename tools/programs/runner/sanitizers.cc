@@ -53,7 +53,9 @@ void find_sanitizer(Machine& machine, const Thread& thread, const std::string& l
   if (process.sanitizers.empty())
     process.sanitizer_output = SanitizerOutput(contents_of(proc_entry(process.real, "environ")));
   process.sanitizers.push_back({region.begin, region.end, region.file_offset, std::move(runtime)});
-  if (!variable_against_leak_check(machine, process).empty()) machine.skips_leak_check = true;
+  if (variable_against_leak_check(machine, process).empty()) return;
+  machine.skips_leak_check = true;
+  if (process.sanitizer_output.leak_check().has_value()) machine.asks_for_leak_check = true;
 }
 
 std::string sanitizer_variables(const Machine& machine, const Process& process) {

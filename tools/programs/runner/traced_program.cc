@@ -220,6 +220,7 @@ ProgramOutput TracedProgram::collect_output(uint64_t calls_before) {
   output.delay_time = std::exchange(machine_.delay_time.unreported, 0);
   output.skips_leak_check = machine_.skips_leak_check;
   output.has_own_threads = machine_.has_own_threads;
+  output.asks_for_leak_check = machine_.asks_for_leak_check;
   note_progress(machine_, output);
   // How far a program gets before it hits a limit depends on real time. The start of its log does
   // not, and helps to find the cause.
