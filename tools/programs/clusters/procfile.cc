@@ -166,7 +166,9 @@ class ProcfileTranslator {
 
   // `naming_file` is the cluster file that adds to the lines, or null.
   Value translate(const std::string& text, const Value* naming_file) {
-    const std::vector<TextLine> lines = significant_lines(text);
+    // A command that was copied from a web page may have no-break spaces.
+    const std::vector<TextLine> lines =
+        significant_lines(replace_all(replace_all(text, "\u00a0", " "), "\u202f", " "));
     if (lines.size() > kMostProcfileLines) {
       throw InputError(path_, Problem{"", "there are too many lines",
                                       "at most " + std::to_string(kMostProcfileLines), ""});
