@@ -98,7 +98,7 @@ Scenario without_faults(Scenario scenario) {
   scenario.faults.clear();
   scenario.swarm = {};
   scenario.buggify = {};
-  return without_mutants(std::move(scenario));
+  return scenario;
 }
 
 enum class Ending : uint8_t { passed, stalled, out_of_steps, other };
@@ -182,8 +182,11 @@ class Search {
       if (use == Use::timeout) timeouts.push_back(setting);
       if (use != Use::other) possible.push_back(setting);
     }
-    if (within(possible, kFewRoundTrips).empty() || !stalls_by_itself(failed, violations))
-      return std::nullopt;
+    if (within(possible, kFewRoundTrips).empty()) return std::nullopt;
+    // If a failure needs a fault, other timeouts could hide a bug by chance. But a timeout that one
+    // round trip reaches is too short in any case, and a run without faults may merely be lucky.
+    const bool keeps_faults = !within(timeouts, 1).empty();
+    if (!stalls_by_itself(failed, violations, keeps_faults)) return std::nullopt;
     timeouts = raisable(timeouts);
     possible = raisable(possible);
 
@@ -210,12 +213,12 @@ class Search {
     return settings;
   }
 
-  // If the failure needs a fault or a mutant, other timeouts could only hide a bug by chance.
-  bool stalls_by_itself(FailedRun failed, Violations violations) const {
-    if (failed == FailedRun::single && sampled_.faults.empty() && sampled_.swarm.empty() &&
-        sampled_.buggify.num == 0 && !has_mutants(sampled_))
+  bool stalls_by_itself(FailedRun failed, Violations violations, bool keeps_faults) const {
+    const bool has_faults =
+        !sampled_.faults.empty() || !sampled_.swarm.empty() || sampled_.buggify.num != 0;
+    if (failed == FailedRun::single && (keeps_faults || !has_faults) && !has_mutants(sampled_))
       return true;
-    Scenario calm = without_faults(sampled_);
+    Scenario calm = without_mutants(keeps_faults ? sampled_ : without_faults(sampled_));
     const auto prepare = [&] { return prepare_run(calm, registry_); };
     const Ending ending = try_run(prepare, violations);
     if (ending != Ending::out_of_steps) return ending == Ending::stalled;

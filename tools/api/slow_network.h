@@ -41,7 +41,8 @@ enum class FailedRun : uint8_t { single, of_series };
 
 // A run of `sampled`, which a seed has drawn from `source`, must have been undecided or have
 // violated only liveness. Returns nothing unless the seed's own run has these `violations` without
-// faults and mutants too. It tries at most three remedies.
+// mutants too, and without faults unless a round trip reaches a timeout. It tries at most three
+// remedies.
 std::optional<SlowNetwork> find_slow_network(const Registry& registry, const ScenarioSource& source,
                                              const Scenario& sampled, FailedRun failed,
                                              std::span<const Violation> violations);
