@@ -139,6 +139,7 @@ std::string missing_inputs_text(const std::map<std::string, uint64_t>& inputs,
                                 TestSubject subject) {
   std::string out;
   for (const auto& [text, runs] : inputs) {
+    if (runs == 0 && text.find("; ") != text.npos) return text;  // it has its own remedy
     if (runs == 0) out += text + "; ";
   }
   if (out.empty()) return out;

@@ -168,10 +168,21 @@ void Recovers::take_status(const MaintenanceStatus& status) {
 void Recovers::finish(Report& report) {
   report.decided(kName);
   if (only_functions_ || !pending().empty() || abandoned_) return;
+  std::set<std::string> untried;
   for (const Row* row : table_.refusals()) {
+    if (!row->is_lasting() && must_work(*row)) untried.insert(row->id.server);
     const std::string fails = row->call().is_answered ? " refuses " : " ignores ";
     report.probe(row->id.server +
                  (row->is_lasting() ? fails + row->id.function : " is not retried"));
+  }
+  // A client may stay away by chance, so one run in which it returns is enough.
+  for (const ServerLayout* server : servers_with_faults()) {
+    const std::string& name = server->host.name;
+    if (!table_.has_failed_since(name, Time{})) continue;
+    report.note_input("no client returned to " + name +
+                          " after it failed to respond, so its recovery is not checked; let the "
+                          "clients try each server again, or use more runs",
+                      !untried.contains(name));
   }
 }
 

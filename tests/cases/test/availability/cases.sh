@@ -14,8 +14,8 @@ case_hung_server_behind_failover() { # slow cpu=60
   killed 0; says 'left still ignores write'
   use_released_modules
   gateways hangs RespStore '' 7001 7002
-  isolated 0; says 'left is not retried'
-  isolated 0 --runs 2; says 'left is not retried'
+  isolated 4; says 'no client returned to left'
+  isolated 4 --runs 2; says 'no client returned to left'
 }
 
 # A Procfile's server must listen again, also under a set's workload, unless an admin task removes
