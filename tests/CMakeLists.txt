@@ -183,7 +183,10 @@ add_test(NAME campaigns.whole
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/campaigns/whole_test.py $<TARGET_FILE:lamp_project>)
 add_test(NAME campaigns.type_counts
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/campaigns/type_counts_test.py $<TARGET_FILE:ordain>)
-set_tests_properties(campaigns.whole campaigns.type_counts PROPERTIES LABELS campaigns TIMEOUT 600)
+add_test(NAME campaigns.resume
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/campaigns/resume_test.py $<TARGET_FILE:ordain>)
+set_tests_properties(campaigns.whole campaigns.type_counts campaigns.resume
+  PROPERTIES LABELS campaigns TIMEOUT 600)
 add_test(NAME corpus.sample COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/corpus/check.py $<TARGET_FILE:ordain>
   bugs twins --least-share 1 --no-shrink --twin-runs 2 --flags "--time-limit 8 --jobs 1"
   --only "unlink_first bin|before_sync bin|rewrite_in_place bin|background_writer cluster|retried_fsync bin|partial_record bin|joined|short_write|follower_read|send_commits|sent_only_on_add")

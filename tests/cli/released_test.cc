@@ -125,7 +125,7 @@ TEST_F(Released, AResumeFileKeepsItsRunsAndTakesMore) {
   EXPECT_EQ(read_text(folder().path("campaign.resume")), before) << "nothing was run again";
   expect_campaign(resume("260"), 260);
   const std::string extended = read_text(folder().path("campaign.resume"));
-  EXPECT_TRUE(extended.starts_with(before));
+  EXPECT_LT(extended.size(), before.size()) << "a checkpoint has replaced the runs";
   expect_campaign(resume("260"), 260);
   EXPECT_EQ(read_text(folder().path("campaign.resume")), extended);
 }

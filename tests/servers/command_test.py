@@ -25,10 +25,18 @@ echo "the byte is $byte"
 """
 # Prints TAP. One test always fails, and two others depend on a random byte each.
 SUITE = """#!/bin/sh
+echo 1..3
 echo "not ok 1 - always"
 for test in left right; do
-  [ $(od -An -N1 -tu1 /dev/urandom) -ge 128 ] || echo "not ok 2 - $test"
+  [ $(od -An -N1 -tu1 /dev/urandom) -ge 128 ] || printf "not "
+  echo "ok 2 - $test"
 done
+exit 1
+"""
+# Ends with one of so many words, and with numbers that differ in each run. No reader knows this.
+UNREADABLE = """#!/bin/sh
+set -- $(od -An -N3 -tu1 /dev/urandom) $1
+echo "at 0xc$2f, after $3ms: $(echo $(($1 % $4)) | tr 0-9 q-z) went wrong"
 exit 1
 """
 # Draws a byte, and makes that many system calls within the timeout. Fails if the byte is too small.
@@ -246,22 +254,50 @@ class Output(Project):
     def test_each_failing_test_has_its_count_and_a_seed(self):
         self.write("suite", SUITE)
         singles = {seed: self.ordain(f"test --seed {seed} -- ./suite", 1) for seed in range(1, 13)}
-        self.assertTrue(any("- left" in text and "- right" in text for text in singles.values()))
+        self.assertTrue(any(text.count("not ok") == 3 for text in singles.values()))
         report = self.ordain("test --runs 12 -j 1 -- ./suite", 1)
         self.assertIn("12 of 12 runs failed", report)
         self.assertNotIn("no flaky test", report)
         for test in "always", "left", "right":
-            seeds = [seed for seed, text in singles.items() if f"- {test}" in text]
+            seeds = [seed for seed, text in singles.items() if re.search(f"not ok . - {test}", text)]
             runs, seed = re.search(rf" {test}: (\d+) runs, seed (\d+)\n", report).groups()
             self.assertEqual(int(runs), len(seeds))
             self.assertIn(int(seed), seeds)
         replays = re.findall("(?m)^reproduce +(.*)", report)
-        self.assertEqual(len(replays), 3)  # all three tests together show nothing new
-        self.assertEqual(len(list(self.folder.glob("store/latest/*exits_with_0*.json"))), 3)
+        self.assertEqual(len(replays), 4)
+        self.assertEqual(len(list(self.folder.glob("store/latest/*exits_with_0*.json"))), 4)
         for line in replays:
             self.assertIn("the digest is the same", flat(self.ordain(line)))
         result = json.loads(self.ordain("test --runs 12 -j 1 --format json -- ./suite", 1))
         self.assertEqual(sum(each["count"] for each in result["failures"]), 12)
+
+    def test_each_ending_of_unreadable_output_keeps_a_run(self):
+        self.write("suite", UNREADABLE)
+        self.assertIn("no flaky test", flat(self.ordain("test --runs 3 -j 1 -- ./suite 1", 1)))
+        report = self.ordain("test --runs 8 -j 2 -- ./suite 2", 1)
+        self.assertNotIn("no flaky test", flat(report))
+        logs = [(self.folder / path).read_text() for path in re.findall("(?m)^output +(.*)", report)]
+        self.assertCountEqual(re.findall(r"(\w) went wrong", "".join(logs)), "qr")
+        for word, line in zip(re.findall(r"\w went wrong", report),
+                              re.findall("(?m)^reproduce +(.*)", report), strict=True):
+            self.assertIn(word, self.ordain(line))
+
+    def test_endings_beyond_the_limit_keep_their_seeds(self):
+        self.write("suite", UNREADABLE)
+        result = json.loads(self.ordain("test --runs 40 -j 1 --format json -- ./suite 256", 1))
+        self.assertEqual(len(result["failures"]), 11)
+        seeds = [seed for each in result["failures"] for seed in each["seeds"]]
+        self.assertCountEqual(seeds + result["scenarios"][0]["unsaved_seeds"],
+                              map(str, range(1, 41)))
+
+    def test_shrinking_turns_no_failure_into_another_ending(self):
+        self.write("race", "#!/bin/sh\n(echo 1 >done) &\nsleep 0.01\n"
+                   "[ -s done ] || echo too late\necho known\nexit 1\n")
+        line = "test -j 1 --faults stall --format json --runs {} --seed {} -- ./race"
+        found = json.loads(self.ordain(line.format("60 --no-shrink", 1), 1))["failures"]
+        seed = next(each["seed"] for each in found if "too late" in each["reason"])
+        first = json.loads(self.ordain(line.format(4, seed), 1))["failures"][0]
+        self.assertIn("too late", self.ordain(first["again"]))
 
     def test_a_repro_of_0_13_keeps_its_fingerprint(self):
         shutil.copytree(QUIRKS_OF_0_13 / "failing_tests_unread", self.folder, dirs_exist_ok=True)

@@ -54,7 +54,8 @@ FAIL)"),
     a_test.go:6: good
 --- FAIL: TestSub (0.00s)
     --- FAIL: TestSub/x (0.00s)
-    --- PASS: TestSub/y (0.00s))"),
+    --- PASS: TestSub/y (0.00s)
+FAIL)"),
             Labels{"TestSub at a_test.go:5"});
 }
 
@@ -141,7 +142,7 @@ Expected equality of these values:
 [ RUN      ] Log.Reads
 )";
   EXPECT_EQ(tests_in(output + "[       OK ] Log.Reads (0 ms)\n[  FAILED  ] 1 test, listed below:\n"
-                              "[  FAILED  ] Log.Appends\n"),
+                              "[  FAILED  ] Log.Appends\n[  PASSED  ] 1 test.\n"),
             Labels{"Log.Appends at log_test.cc:12"});
   EXPECT_EQ(tests_in(output, ProgramEnd::running),
             (Labels{"Log.Appends at log_test.cc:12", "Log.Reads", "(the command did not exit)"}));
@@ -175,7 +176,8 @@ not ok 4
 #   at ./t/a.t line 8.
 not ok 5 - chmod
 # Assertion failed in /lab/test-fs.c on line 220: mode == 0400
-not ok at all)"),
+not ok at all
+1..5)"),
             (Labels{"chmod at test-fs.c:220", "test 4 at a.t:8", "waits at a.test.js:3"}));
 }
 
@@ -192,15 +194,39 @@ TEST(CommandOutput, OnlyTheTestsAndTheirLinesDecideTheFingerprint) {
   EXPECT_EQ(tests_in("  indented output"), Labels{});
 }
 
+TEST(CommandOutput, OutputWithoutItsClosingLineIsAnotherFailure) {
+  for (const auto& [output, closing] :
+       {std::pair{"--- FAIL: TestA (0s)\n", "FAIL"},
+        {"[  FAILED  ] Log.Appends (0 ms)\n", "[  PASSED  ] 3 tests."},
+        {"1..2\nnot ok 1 - opens\n", "ok 2 - closes"},
+        {"not ok 1 - opens\n    ok 1 - inner\n    1..1\nok 2 - closes\n", "1..2"}}) {
+    EXPECT_EQ(tests_in(std::string(output) + closing).size(), 1U) << output;
+    EXPECT_EQ(tests_in(std::string(output) + "the logs differ").size(), 2U) << output;
+  }
+}
+
+TEST(CommandOutput, AnEndingHasTheWordsOfTheLastLines) {
+  const auto ending = [](const std::string& text) { return ending_of_output(failure_with(text)); };
+  EXPECT_EQ(ending("n1 at 0xc0a8 after 1.5s\nlog [3 4] of e4f1\n"),
+            ending("log [7] of 9ab2\nn23 at 0xffe0 after 900ms\n"));
+  EXPECT_NE(ending("t/a.t failed"), ending("t/b.t failed"));
+  EXPECT_NE(ending("Log.Reads2 failed"), ending("Log.Writes2 failed"));
+  const auto cleaned_up = [&](const std::string& check) {
+    return ending("--- FAIL: TestA (0s)\n    a_test.go:" + check +
+                  "\n    a_test.go:3: stopped\nFAIL\n");
+  };
+  EXPECT_NE(cleaned_up("5: no leader"), cleaned_up("7: a write is lost"));
+}
+
 TEST(CommandOutput, QuotesTheMessageOfATestThatTheExcerptOmits) {
-  const Violation failure =
-      failure_with("--- FAIL: TestA (0s)\n    a_test.go:4: entry lost\n" + repeated("log\n", 99));
+  const Violation failure = failure_with("--- FAIL: TestA (0s)\n    a_test.go:4: entry lost\n" +
+                                         repeated("log\n", 99) + "FAIL\n");
   EXPECT_NE(failure.reason.find("\n  TestA at a_test.go:4\n    entry lost\n"), std::string::npos);
   EXPECT_EQ(failing_tests_of(failure), Labels{"TestA at a_test.go:4"});
 }
 
 TEST(CommandOutput, AFloodOfFailuresGivesAShortReason) {
-  std::string output;
+  std::string output = "1..5000\n";
   for (int i = 0; i < 5000; ++i)
     output += "not ok 1 - " + std::to_string(i) + std::string(2000, 'x') + "\n";
   const Violation failure = failure_with(output);
