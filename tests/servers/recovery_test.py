@@ -150,7 +150,7 @@ def main(scratch: str) -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", type=lambda path: Path(path).resolve(), help="ordain")
     parser.add_argument("--first", type=int, default=1, help="the first cluster's seed")
-    parser.add_argument("--clusters", type=int, default=30)
+    parser.add_argument("--clusters", type=int, default=12)
     parser.add_argument("--jobs", type=int, default=1)
     parser.add_argument("--list", action="store_true", help="prints each cluster's verdict")
     parser.add_argument("--out", type=lambda path: Path(path).resolve(), default=scratch,

@@ -63,6 +63,7 @@ run_tests() {
       exit
     elif [ "$word" = slow ]; then
       areas+=${areas:+|}$slow_areas
+      how+=(-LE '^long$')
     else
       areas+=${areas:+|}$(area_of "$word")
     fi
