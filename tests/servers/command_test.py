@@ -124,8 +124,8 @@ class Verdicts(Project):
                          report.split("\noutput")[0])
 
     def test_the_printed_commands_repeat_a_failure(self):
-        report = self.ordain("test --runs 50 --until-failure -j 1 -- A='b c' ./flaky 60 '{{'", 1)
-        self.assertTrue(row(report, "reproduce").endswith(" -- 'A=b c' ./flaky 60 '{{'"), report)
+        report = self.ordain("test --runs 50 --until-failure -j 1 -- OWN=mine ./flaky 60 '{{'", 1)
+        self.assertTrue(row(report, "reproduce").endswith(" -- 'OWN=$OWN' ./flaky 60 '{{'"), report)
         replay = self.ordain(row(report, "reproduce"))
         self.assertRegex(flat(replay), "^REPRODUCED.*the digest is the same")
         self.assertIn(re.search(r"  the byte is \d+\n", report)[0], replay)
@@ -352,7 +352,7 @@ class BusyTime(Project):
     def test_the_advice_frees_more_calls_than_a_step_may_have_by_default(self):
         report = self.ordain(
             "test --runs 1 --time-limit 9s --env OWN -- 'A=b c' ./busy 210000 0.05 0", 4)
-        self.assertIn("variables of --env in a file .env", flat(report))
+        self.assertIn("variables in a file .env", flat(report))
         procfile, cluster, search = map(str.strip, report.splitlines()[-3:])
         self.assertEqual(search, "ordain test --cluster . --runs 1 --time-limit 9s")
         self.write("Procfile", procfile)

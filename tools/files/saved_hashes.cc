@@ -78,10 +78,14 @@ void add_variable_hashes(std::map<std::string, std::string>& hashes,
     hashes[std::string(kSavedVariable) + NameAndValue(each).name] = hash_of_secret(each);
 }
 
+bool is_secret_file(const std::string& path) {
+  const std::string name = fs::path(path).filename();
+  return name.ends_with(".env") || name.starts_with(".env.");
+}
+
 std::string saved_hash_of_file(const std::string& path) {
-  const std::string name = fs::path(path).filename(), hash = hash_of_file(path);
-  const bool is_secret = name.ends_with(".env") || name.starts_with(".env.");
-  return is_secret && !hash.empty() ? hash_of_secret(hash) : hash;
+  const std::string hash = hash_of_file(path);
+  return is_secret_file(path) && !hash.empty() ? hash_of_secret(hash) : hash;
 }
 
 HashMatch compare_hashes(const std::string& name, const std::string& saved, const std::string& now,

@@ -17,7 +17,9 @@ std::string hash_of_secret(const std::string& text);
 // Adds a hash for each NAME=VALUE.
 void add_variable_hashes(std::map<std::string, std::string>& hashes,
                          const std::vector<std::string>& assignments);
-// Like hash_of_file(), but a file .env is a secret.
+// Returns whether the file is named like .env.
+bool is_secret_file(const std::string& path);
+// Like hash_of_file(), but such a file's hash has the key.
 std::string saved_hash_of_file(const std::string& path);
 
 enum class HashMatch : uint8_t { same, changed, unknown };  // unknown: the keys differ

@@ -365,8 +365,9 @@ programs::BoundCluster bind_file(const std::shared_ptr<ClusterFile>& file,
     if (file->is_lone_command()) programs::refuse_test_listing(command);
   }
   identify_software(*file);
-  for (auto& program : file->defaults.server_programs)
-    program.path = saved_path(program.path, project);
+  for (auto* list : {&file->defaults.server_programs, &file->defaults.fetched_packages}) {
+    for (auto& software : *list) software.path = saved_path(software.path, project);
+  }
   ProgramSelection selection = selection_of(*file);
   selection.project = project;
   const auto launcher =

@@ -43,7 +43,7 @@ case_linked_command() {
 case_selection() {
   save --var version=2.0 --var mode=fast --var password=hunter2
   if grep hunter2 repro.json; then fail "a secret"; fi
-  replay 0
+  replay 0 --var password=hunter2
   says 'saved with --var mode=fast .now safe.'; says 'saved with --var version=2.0'
   says 'the package mydb=2.0.*now 1.0'
 }
@@ -84,4 +84,24 @@ case_nested_blocks() {
     "s/\"{{build}}\"]/\"$each$each$each$each$each{{name}}$end$end$end$end$end\"], \"count\": 100/" \
     project/test/cluster.json
   exits 2 "$ORDAIN" test --cluster project/test; says "a million times"
+}
+
+# A command's repro recurs in a copy of its folder, at any depth and under any name.
+case_command_in_a_copy() {
+  top=$(mktemp -d /tmp/project.XXXXXX)
+  trap 'rm -rf "$top"' EXIT
+  mkdir -p "$top/a/b" "$top/c/d/e/longer"
+  echo 'pwd; cat ../data; exit 3' >"$top/a/b/test.sh"
+  echo text | tee "$top/a/data" "$top/c/d/e/data" >"$top/data"
+  cd "$top/a/b"
+  exits 1 "$ORDAIN" test --no-store --save-repro "$top/repro.json" -- sh test.sh
+  grep -qF '"./test.sh"' "$top/repro.json"
+  for copy in "$top/c/d/e/longer" "$top/shallow"; do
+    mkdir -p "$copy"
+    cp "$top/a/b/test.sh" "$copy"
+    cd "$copy"
+    exits 0 "$ORDAIN" replay "$top/repro.json" --strict -- sh test.sh
+  done
+  sed -i 's,"folder": "/,&../,' "$top/repro.json"
+  exits 2 "$ORDAIN" replay "$top/repro.json" -- sh test.sh; says /repro/folder
 }

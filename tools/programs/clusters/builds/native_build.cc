@@ -290,7 +290,8 @@ std::map<std::string, std::string> recorded_files(const ClusterFile& file,
   std::map<std::string, std::string> out;
   for (const auto& [path, hash] : saved.files) {
     const size_t at = path.find(start);
-    if (at != path.npos) out[path.substr(path.find('/', at + start.size()) + 1)] = hash;
+    if (at != path.npos && !is_secret_file(path))
+      out[path.substr(path.find('/', at + start.size()) + 1)] = hash;
   }
   return out;
 }
