@@ -145,4 +145,8 @@ class ShellScanner {
 
 }  // namespace
 
+std::optional<ShellLine> read_shell_line(std::string_view text, const std::string& port) {
+  return ShellScanner(without_blanks(text, " \t"), port).scan();
+}
+
 }  // namespace ordain::clusters
