@@ -272,7 +272,8 @@ def no_solutions():
     assert not [each for each in passages if each in archive]
     Path(scratch.name, "class/half").mkdir(parents=True)
     Path(scratch.name, "class/half/raft.py").touch()
-    run([options.ordain, "grade", teachers.folder, "--class", "class"])
+    run([options.ordain, "grade", teachers.folder, "--class", "class",
+         "--secret-file", secret_file(0)])
     for lab in [None, *submissions()]:
         folder = lab.folder if lab else Path(scratch.name, "grades/half")
         given = b"".join(path.read_bytes() for path in folder.rglob("*") if path.is_file())

@@ -53,8 +53,9 @@ def lab():
     from submissions import Submission
     folder = Submission(ORDAIN, "at-most-once", "python").solve().folder
     node = ["--bin", sys.executable, folder / "node.py"]
-    grade = ["grade", folder, "--part", "basic", "--jobs", "1", *node]
-    outside, inside = report([], grade), report(INSIDE, grade)
+    grade = ["grade", folder, "--part", "basic", "--jobs", "1"]
+    outside = report([], grade + node)
+    inside = report(INSIDE, [*grade, "--submission", folder])  # which also traces a build
     assert inside["tests"] == outside["tests"] and inside["score"] > 0, (outside, inside)
     # A grade has no digest, so one of its scenarios runs again.
     scenario = json.loads((folder / "lab.json").read_text())["tests"][0]["scenario"]

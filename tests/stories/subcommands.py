@@ -118,9 +118,10 @@ SUBCOMMANDS = {
     'lab': Subcommand(['list', 'new at-most-once --lang python', 'new paxos --lang go --out own'],
                       others=(PACKAGE, f'{PACKAGE} --format json')),
     'grade': Subcommand(
-        [SUBMISSION, 'lab new break-it; break-it',
-         '$old/more/lab --class $old/more/submissions --gradebook $old/more/roster.csv'],
-        options=['--test 1', '--reveal', '--secret-file secret', '--out marks'],
+        [SUBMISSION, f'{SUBMISSION} --secret-file secret', 'lab new break-it; break-it',
+         '$old/more/lab --class $old/more/submissions --gradebook $old/more/roster.csv '
+         '--secret-file secret'],
+        options=['--test 1', '--reveal', '--out marks'],
         always='--jobs 1 --no-shrink',
         others=(f'{SUBMISSION} --format junit', f'{SUBMISSION} --format gradescope')),
     'serve': Subcommand(['--write site', '$system --write one.html', 'story.json --write site'],

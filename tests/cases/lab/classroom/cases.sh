@@ -377,15 +377,12 @@ case_full_temporary_folder() { # slow
   exits 0,2,4 "${host[@]}" "$ORDAIN" grade ids_lab.json --submission ids.py
 }
 
-# A grading with fewer tests, the practice secret or a smaller budget does not replace finished
-# marks.
+# A grading with fewer tests, no secret or a smaller budget does not replace finished marks.
 case_finished_marks_stay() { # slow
   edit ids_lab.json '}]}' \
     '}, {"name": "secret", "points": 1, "scenario": "ids_scenario.json", "hidden_seeds": 1}]}'
   mkdir -p class/a
   class 0 --test 1
-  class 0
-  grep -q 'practice secret' grades/grades.csv
   echo word >secret
   class 0 --secret-file secret
   cp -r grades before

@@ -11,7 +11,7 @@ case_own_language() { # slow
   cp lab/echo.c 'class/ann/echo (1).c'
   echo ')' >class/cy/echo.c
   sed 's/, text)/, "wrong")/' lab/echo.c >class/bob/echo.c
-  graded 0,4 --class class --no-shrink
+  graded 0,4 --class class --secret-file secret --no-shrink
   holds "[(s['status'], s['score']) for s in r['submissions']]
     == [('graded', 5), ('graded', 0), ('build_failed', 0)]"
   [[ $(value "r['submissions'][2]['notes']") =~ echo.c:1:1:\ error:[^^]*$ ]]

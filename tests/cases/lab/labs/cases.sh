@@ -197,8 +197,8 @@ case_not_graded() {
     and not any('score' in t or 'status' in t for t in r['tests'])"
 }
 
-# The program cannot read the secret, the lab, its scenarios or the results. As root it runs as
-# another user, or else there is a warning.
+# A program of --bin can read its own folder, apart from the secret, the lab, its scenarios and the
+# results. As root it runs as another user, or else there is a warning.
 case_isolation() {
   mkdir results
   echo marks >results/old
@@ -210,16 +210,15 @@ case_isolation() {
       --bin "$python" node.py spy "$1"
   }
   ORDAIN_COURSE_SECRET=other spy \
-    "$PWD/secret:$PWD/linked:$PWD/lab.json:$PWD/echo.json:$PWD/results:$PWD/results/old:$PWD/public" \
+    "$PWD/secret,$PWD/linked,$PWD/lab.json,$PWD/echo.json,$PWD/results,$PWD/results/old,$PWD/public" \
     --secret-file secret
   says "could read \['public'\], has \[\]"
   if ((EUID != 0)); then
     says 'warning: the program runs as your own user'
     exit 0
   fi
-  says 'run chmod 600'
   chmod 600 secret public
-  spy "$PWD/public:$PWD/node.py" --secret-file secret
+  spy "$PWD/public,$PWD/node.py" --secret-file secret
   says "could read \['node.py'\]"
   never_says 'warning: the program'
   chmod 700 .

@@ -14,7 +14,7 @@ def readable(path):
 
 
 if MODE == "spy":
-    read = [os.path.basename(path) for path in sys.argv[2].split(":") if readable(path)]
+    read = [os.path.basename(path) for path in sys.argv[2].split(",") if readable(path)]
     sys.exit(f"could read {read}, has {[name for name in os.environ if 'SECRET' in name]}")
 for line in sys.stdin:
     message = json.loads(line)

@@ -33,7 +33,7 @@ case_class() { # slow
   replays grades/twostudent_102/feedback/2-durable.json --driver lab/driver.py \
     --bin /usr/bin/python3 grades/twostudent_102/node.py
   for out in grades fresh; do
-    exits 0 "$ORDAIN" grade lab --class submissions --gradebook export.csv --out $out
+    grades_again --gradebook export.csv --out $out
     cmp $out/gradebook.csv "$released/grades/gradebook.csv"
   done
 }

@@ -45,7 +45,7 @@ case_roster() { # slow
   replays grades/hw1_team2_node/feedback/2-durable.json --driver lab/driver.py \
     --bin /usr/bin/python3 grades/hw1_team2_node/node.py
   for out in grades fresh; do
-    exits 0 "$ORDAIN" grade lab --class submissions --gradebook roster.csv --out $out --jobs 1
+    grades_again --gradebook roster.csv --out $out --jobs 1
     cmp $out/gradebook.csv "$released/grades/gradebook.csv"
   done
 }
@@ -56,7 +56,7 @@ case_stamps() { # slow
   needs_runner
   cp submissions/hw1_{s1,team2}_node.py
   echo 'A comment.' >>grades/hw1_team2_node/feedback.txt
-  exits 0 "$ORDAIN" grade lab --class submissions --gradebook roster.csv --out grades --jobs 1
+  grades_again --gradebook roster.csv --out grades --jobs 1
   grep -q '^s3,103,team2,7.50' grades/gradebook.csv
   [[ $(find grades -name '*~') == grades/hw1_team2_node/feedback.txt.~1~ ]]
 }

@@ -43,6 +43,6 @@ case_job() { # slow
 case_grades() { # slow
   replays grades/hw1_blue_node/feedback/2-durable.json --driver lab/driver.py \
     --bin /usr/bin/python3 grades/hw1_blue_node/node.py
-  exits 0 "$ORDAIN" grade lab --class submissions --gradebook roster.csv --out grades --jobs 1
+  grades_again --gradebook roster.csv --out grades --jobs 1
   cmp grades/gradebook.csv "$released/grades/gradebook.csv"
 }

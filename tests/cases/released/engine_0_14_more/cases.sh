@@ -78,6 +78,6 @@ case_grades() { # slow
   for f in grades/*/feedback/*.json; do
     replays "$f" --driver lab/driver.py --bin /usr/bin/python3 "${f%/feedback/*}/node.py"
   done
-  exits 0 "$ORDAIN" grade lab --class submissions --gradebook roster.csv --out grades --jobs 1
+  grades_again --gradebook roster.csv --out grades --jobs 1
   cmp grades/gradebook.csv "$released/grades/gradebook.csv"
 }

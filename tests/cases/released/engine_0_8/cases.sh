@@ -80,7 +80,7 @@ case_recording() {
 case_class() { # slow
   . ./setup.sh
   replays grades/bob/feedback/2-grows.json --bin /usr/bin/python3 grades/bob/node.py
-  exits 0 "$ORDAIN" grade lab --class submissions --jobs 1
+  grades_again --jobs 1
   marks=$(tail -n +2 grades/grades.csv | cut -d , -f 1-3 | xargs)
   [[ $marks == 'alice,graded,7.5 bob,graded,2.5 carol,build_failed,0' ]] || fail "$marks"
   grep -q 'answer.py"", line 1: SyntaxError' grades/grades.csv

@@ -37,6 +37,11 @@ updated() {
   cp "$root/$1" "$2" || fail "$1 is missing"
 }
 
+# grades_again OPTION...: grades the class with the hidden seeds of the saved marks.
+grades_again() {
+  ORDAIN_COURSE_SECRET='the practice secret' exits 0 "$ORDAIN" grade lab --class submissions "$@"
+}
+
 unpack_labs() { needs_runner && python3 -m tarfile -e labs.tar.xz .; }
 
 # solves LAB LANGUAGE: the solution passes the first test with the given files of the folder LAB.
