@@ -316,7 +316,7 @@ Protocol protocol(std::string name, std::vector<JobEntry> jobs) {
   };
   out.demands = job_demands;
   out.prepare = prepare_job;
-  out.handler_time = kDataHandlerTime;
+  out.handler_time = seconds(20);  // a join may make 100 MB of a small input
   out.leading_roles = {"master"};
   out.tell = tell;
   out.explain = explain;

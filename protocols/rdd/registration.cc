@@ -311,7 +311,7 @@ Protocol protocol(std::string name, const Functions& functions) {
   };
   out.check_config = check_config;
   out.demands = demands;
-  out.handler_time = kDataHandlerTime;
+  out.handler_time = seconds(20);  // a join may make 64 MB of a small input
   out.prepare = [](const ClusterPlan& plan) {
     return problems_of_program(plan, [&] { prepare_once(plan); });
   };

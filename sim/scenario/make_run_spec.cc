@@ -84,6 +84,32 @@ MaxDown with_declared_recovery(const Scenario& scenario, const Registry& registr
   return out;
 }
 
+// One call may process all the data, which is read from inputs or else generated.
+Duration time_for_data(const Protocol& protocol, const ClusterPlan& plan) {
+  constexpr Duration kTimePerByte = microseconds(10);
+  Duration out{};
+  for (const auto& [name, files] : plan.inputs) {
+    for (const InputFile& file : *files)
+      out += kTimePerByte * static_cast<int64_t>(file.contents.view().size());
+  }
+  if (out.ns > 0 || !protocol.demands) return out;
+  for (const Demand& demand : protocol.demands(plan)) {
+    const auto percent = static_cast<int64_t>(demand.amount * 100 / (demand.most + 1));
+    out = std::max(out, kDataHandlerTime / 100 * percent);
+  }
+  return out;
+}
+
+Duration default_handler_time(const Scenario& scenario, const Registry& registry) {
+  Duration out{};
+  for (const ScenarioGroup& group : scenario.groups) {
+    const Protocol& protocol = *registry.find(group.protocol);
+    const Duration own = std::min(protocol.handler_time, kMaxDuration);
+    out = std::max(out, own + time_for_data(protocol, group.plan));
+  }
+  return out;
+}
+
 GroupSpec spec_of(const ScenarioGroup& group, const Protocol& protocol) {
   GroupSpec out;
   out.name = group.name;
@@ -270,11 +296,8 @@ RunSpec make_run_spec(const Scenario& scenario, const Registry& registry) {
   if (const Value* shutdowns = scenario.tree.find("shutdowns")) out.shutdowns = shutdowns->flag;
   out.long_settings = scenario.long_settings;
   out.limits = scenario.limits;
-  for (const GroupSpec& group : out.groups) {
-    if (scenario.limits.handler_time.ns > 0) break;
-    out.limits.handler_time =
-        std::max(out.limits.handler_time, registry.find(group.protocol)->handler_time);
-  }
+  if (out.limits.handler_time.ns == 0)
+    out.limits.handler_time = default_handler_time(scenario, registry);
   out.expected_violation = scenario.expect.violates;
   out.max_down = with_declared_recovery(scenario, registry);
   out.fault_semantics = scenario.fault_semantics;

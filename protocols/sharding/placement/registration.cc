@@ -121,7 +121,6 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
 void register_protocol(Registry& registry) {
   Protocol out;
   out.name = "placement";
-  out.handler_time = kDataHandlerTime;
   out.about =
       "Consistent hashing: compares ways to assign keys to servers as servers join and leave.";
   out.paper = "Karger et al., Consistent Hashing and Random Trees, 1997";
