@@ -14,6 +14,9 @@ case_slow_network() { # slow
   exits 1 "$ORDAIN" run raft --seed 1 --delay 100ms --faults none
   prints 'A round trip takes 200ms even without faults, which reaches election_timeout (150ms to 180ms).'
   follows passes
+  # This seed elects a leader by luck if it has no faults.
+  exits 1 "$ORDAIN" run raft --seed 620 --delay 150ms --loss 10%
+  prints 'A round trip takes 300ms'
 }
 
 # A failure that needs its mutant is not blamed on the network.

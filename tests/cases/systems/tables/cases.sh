@@ -165,6 +165,19 @@ case_row_of_totals() {
   done
 }
 
+# Subtotals and means are known by their numbers. Small numbers need a label too.
+case_subtotals_and_means() {
+  table 2 'name,amount\na,1\nb,2\nc,3\nNorth,6\nd,4\ne,5\nSouth,9\nAll,15\n'
+  says '/total.*line 5.*line 8, line 9'
+  job 0 t.csv --set /config/total=true; gives 'a 1/b 2/c 3/d 4/e 5'
+  table 2 'name,amount\nNorth,412\na,145\nb,267\nSouth,80\nc,33\nd,47\n'; says 'line 2.*line 5'
+  table 2 'name,amount\na,10\nb,20\nc,30\nSpring,60\nd,40\ne,50\n'; says '/total.*line 5'
+  table 2 'name,amount\na,12.50\nb,80.10\nc,7.35\nMittel,33.32\n'; says '/total.*line 5'
+  table 2 'name,amount\na,10\nb,20\nc,30\nAverage,20\n'; says '/total.*line 5'
+  table 0 'name,amount\na,10\nb,20\nc,30\nd,20\n'
+  table 0 "name,amount\n$(printf 'a,%s\\n' 1 2 3 6 8 4 4 4 4 4 9 2)"
+}
+
 # A repro of 0.14 keeps its reading of each table, which that release guessed from the words.
 case_older_repro() {
   exits 0 "$ORDAIN" replay "$SCENARIOS/../tests/released/0.14/quirks/doubtful_inputs_read.json" \
@@ -177,6 +190,7 @@ case_rows_without_a_field() {
   printf 'a 1\nb\n' >t.txt
   program='map(field 2).reduce(sum)'
   job 4 t.txt --format json; grep -q 't.txt, line 2.*filter(field 2)' stdout
+  job 4 t.txt --set '/properties=["-result_equals_serial"]'
   program="filter(field 2).$program"
   job 0 t.txt; gives 1
 }

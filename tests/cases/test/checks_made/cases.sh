@@ -20,6 +20,8 @@ case_no_test() { # slow
   says '"Ran 0 tests"'; says --env
   printed 4 'ss\n---\nRan 2 tests in 0.000s\n\nOK (skipped=2)'
   printed 4 '=== 1 skipped, 2 deselected in 0.01s ==='
+  printed 4 'test_a.py::test_a\n\n1 test collected in 0.01s'
+  printed 4 'tests::a: test\n\n1 test, 0 benchmarks'
   printed 4 '[  PASSED  ] 0 tests.\n[  SKIPPED ] 1 test, listed below:'
   printed 4 'test result: ok. 0 passed; 0 failed; 1 ignored; 0 measured; 0 filtered out'
   printed 4 '1..1\nok 1 - a # SKIP no database'
@@ -28,6 +30,19 @@ case_no_test() { # slow
   printed 4 '--- SKIP: TestDb (0.00s)\nPASS\nok  \tdb\t0.1s\n?   \tcmd\t[no test files]'
   printed 4 'ok  \tdb\t0.1s [no tests to run]'
   exits 4 "$ORDAIN" test --no-store --runs 2 -j 1 -- sh -c 'echo no tests ran in 0.01s; exit 5'
+}
+
+# A flag that only lists the tests is refused.
+case_listing_of_tests() {
+  for flag in --gtest_list_tests --collect-only -test.list=.; do
+    exits 2 "$ORDAIN" test --no-store -- true "$flag"; says 'only lists the tests'
+  done
+}
+
+# A no-break space in a Procfile is a space.
+case_no_break_space() {
+  printf 'job:\xc2\xa0true\xc2\xa0&& true\n' >Procfile
+  exits 0 "$ORDAIN" test --no-store --cluster Procfile
 }
 
 # One test in any package is enough.
@@ -59,10 +74,14 @@ case_stuck_node() { # slow
     --bin "$python" -- -SB node.py stuck
 }
 
-# The final reads reach the nodes that have no client.
+# A node that has no client must share the state of the others too.
 case_final_reads() { # slow
   tested 1 memory -w g-set --node-count 3 --concurrency 1; says "n1's final read lacks"
-  tested 1 memory -w lin-kv --node-count 2 --concurrency 1
+  alone=(--node-count 2 --concurrency 1)
+  tested 1 memory -w lin-kv "${alone[@]}"
+  tested 1 memory -w unique-ids "${alone[@]}"
+  tested 1 memory -w txn-list-append --consistency-models serializable "${alone[@]}"
+  tested 1 memory -w kafka "${alone[@]}"; says "no final poll of a client's own server"
 }
 
 # auto kills a node that reads its files back, and cuts the power of one that syncs them.

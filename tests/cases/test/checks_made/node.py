@@ -37,9 +37,29 @@ def store(key, value):
         os.fsync(file.fileno())
 
 
+def apply(function, key, value):
+    if function == "append":
+        data[key] = data.get(key, []) + [value]
+    return [function, key, data.get(key) if function == "r" else value]
+
+
 def answer(body):
     kind, key = body["type"], body.get("key")
-    if kind == "add":
+    if kind == "generate":
+        elements.append(kind)
+        return {"id": len(elements)}
+    elif kind == "txn":
+        return {"txn": [apply(*part) for part in body["txn"]]}
+    elif kind == "send":  # the nodes' offsets differ
+        log = data.setdefault(key, [])
+        log.append([1000 * int(request["dest"][1:]) + len(log), body["msg"]])
+        return {"offset": log[-1][0]}
+    elif kind == "poll":
+        return {"msgs": {key: [each for each in data.get(key, []) if each[0] >= start]
+                         for key, start in body["offsets"].items()}}
+    elif kind == "list_committed_offsets":
+        return {"offsets": {}}
+    elif kind == "add":
         elements.append(body["element"])
     elif kind == "read" and key is None:
         return {"value": elements}
