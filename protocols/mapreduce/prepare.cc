@@ -33,6 +33,7 @@ void read_into_plan(const Config& config, std::vector<InputFile> files, EngineRu
   JobFiles read = read_tables(std::move(files), named, config.table, config.tables, rules);
   plan.files = std::move(read.files);
   plan.tables = read.tables;
+  plan.warnings = std::move(read.warnings);
   if (entry.name == "join" && entry.by_fields && !join_matches(plan.files)) {
     plan.warnings.push_back({"/job",
                              "the join matches nothing: its inputs have no first field in common",

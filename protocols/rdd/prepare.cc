@@ -39,6 +39,7 @@ Program parse_with_tables(const Config& config, ProgramInputs& inputs, mapreduce
   inputs.files = read.files;
   if (changed) out = parse_configured(config, inputs, config.partitions);
   out.tables = read.tables;
+  out.warnings.insert(out.warnings.end(), read.warnings.begin(), read.warnings.end());
   return out;
 }
 

@@ -107,6 +107,9 @@ JobFiles read_tables(std::vector<InputFile> files, const std::vector<JobInput>& 
             read_table(file, format, headers[file.source.input], origin, rules)) {
       file.text = Bytes(std::move(*records));
       out.tables = origin.converted = true;
+      if (!origin.totals.empty())
+        out.warnings.push_back(
+            {"/total", origin.name + ": this leaves out " + origin.totals, "", ""});
     } else if (input.by_fields) {
       normalize_spaces(file.text);
     }

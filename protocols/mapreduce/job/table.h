@@ -42,10 +42,12 @@ struct JobFiles {
     size_t width = 0;                    // columns of the table
     size_t fields = 0;                   // of the longest record
     std::optional<DecimalMark> decimal;  // as it is set
+    std::string totals;  // the lines that `total` has left out, unless that is only the last
   };
   std::vector<InputFile> files;
   std::vector<Origin> origins;  // by file
   bool tables = false;          // some file was converted
+  std::vector<Problem> warnings;
 
   // Returns the line on which a record, counted from 0, starts in the user's file.
   uint64_t line_of(size_t file, uint64_t record) const;

@@ -299,19 +299,27 @@ class TableReader {
     }
     if (out.empty() || !format_.total.value_or(!reads_doubtful_)) return out;
     totals.merge(find_totals(out, is_marked, separator_ == ';'));
-    if (!format_.total && !totals.empty()) refuse_totals(totals);
-    if (!format_.total) return out;
-    return without_records(out, totals.empty() ? std::set{origin_.lines.size() - 1} : totals);
+    if (!format_.total) {
+      if (totals.empty()) return out;
+      refuse(origin_.lines[*totals.begin()], "total",
+             "this row may be a total or mean of other rows",
+             "set \"total\" to true to leave out " + lines_text(totals) +
+                 ", or to false if all rows are data");
+    }
+    const size_t last = origin_.lines.size() - 1;
+    if (totals.empty()) totals.insert(last);
+    if (*totals.begin() != last) origin_.totals = lines_text(totals);
+    return without_records(out, totals);
   }
 
-  [[noreturn]] void refuse_totals(const std::set<size_t>& totals) const {
-    std::vector<std::string> others;
-    for (auto at = std::next(totals.begin()); at != totals.end(); ++at)
-      others.push_back("line " + std::to_string(origin_.lines[*at]));
-    refuse(origin_.lines[*totals.begin()], "total",
-           "this row may be a total or mean of other rows" +
-               (others.empty() ? "" : ", and so may " + shortened(ordain::join(others, ", "), 100)),
-           R"(set "total" to true to leave out such rows, or to false if they are data)");
+  std::string lines_text(const std::set<size_t>& places) const {
+    constexpr size_t kLongestList = 600;
+    std::vector<std::string> lines;
+    lines.reserve(places.size());
+    for (const size_t place : places) lines.push_back(std::to_string(origin_.lines[place]));
+    if (lines.size() == 1) return "line " + lines[0];
+    return "the " + std::to_string(lines.size()) + " lines " +
+           shortened(ordain::join(lines, ", "), kLongestList);
   }
 
   std::string without_records(std::string_view records, const std::set<size_t>& places) {
