@@ -95,6 +95,59 @@ case_written_fault_never_acts() {
   exits 4 "$ORDAIN" run s.json --seed 1
 }
 
+# An operator's step follows the rule of written faults.
+case_idle_admin_step() {
+  scenario '"config": {"admin": [{"ask": "transfer", "servers": "n2", "after": "2s"}]}'
+  exits 2 "$ORDAIN" validate s.json
+  exits 4 "$ORDAIN" fuzz s.json --runs 2 --jobs 1
+  says 'this step comes too late'
+  scenario '"config": {"membership": {"rule": "single"},
+    "admin": [{"ask": "remove", "servers": "n3", "after": "400ms"}]}'
+  exits 0 "$ORDAIN" run s.json --seed 1
+  exits 2 "$ORDAIN" run s.json --duration 300ms
+  sed -i s/remove/add/ s.json
+  exits 4 "$ORDAIN" run s.json --seed 1
+  exits 4 "$ORDAIN" fuzz s.json --runs 2 --jobs 1
+  says '/config/admin/0 (add step) had no effect in 2 runs: the cluster was already in that state'
+  exits 0 "$ORDAIN" run s.json --seed 1 --set /expect/idle_faults=true
+  exits 0 "$ORDAIN" run s.json --seed 1 --faults auto
+}
+
+# What an option writes must act, although a saved run's own faults need not.
+case_option_of_saved_run() {
+  scenario '"faults": [{"at": "500ms", "crash": "n1", "for": "10ms"}, {"at": "700ms", "restart": "n2"}]'
+  exits 4 "$ORDAIN" run s.json --seed 1 --save-repro saved.json
+  exits 0 "$ORDAIN" fuzz saved.json --runs 2 --jobs 1 --set /faults/0/at=600ms
+  exits 2 "$ORDAIN" fuzz saved.json --runs 2 --jobs 1 --set /faults/0/at=50s
+  idle='{"at": "800ms", "restart": "n3"}'
+  exits 4 "$ORDAIN" fuzz saved.json --runs 2 --jobs 1 --set "/faults/-=$idle"
+  says '(restart) had no effect'
+  exits 4 "$ORDAIN" replay saved.json --expect-pass --set "/faults/-=$idle"
+  exits 4 "$ORDAIN" fuzz saved.json --runs 2 --jobs 1 --faults pause,crash --set max_down=0
+  exits 4 "$ORDAIN" run s.json --seed 1 --set "/continuation/events/-=$idle"
+  says /continuation/events/0
+  exits 0 "$ORDAIN" run s.json --seed 1 --set "/continuation/events/-=${idle/restart/crash}"
+}
+
+# A swarm makes no link better than --delay and --loss, except for the runs of an earlier engine.
+case_swarm_respects_network() {
+  scenario '"swarm": {"faults": [{"every": "1s", "for": "1s", "link": {"loss": "1%", "delay": ["2ms", "90ms"]}}],
+    "config": {"/network/links": {"any": [[{"to": "n1", "delay": "3ms", "loss": "50%"}]]}}}'
+  exits 0 "$ORDAIN" validate s.json --print --delay 20ms..30ms --loss 5%
+  [[ $(grep -oE '[0-9]+(ms|%)' stdout | sort | xargs) == '20ms 20ms 20ms 30ms 5% 5% 50% 90ms' ]] ||
+    fail "$(<stdout)"
+  read -r digest <"$SCENARIOS/../tests/released/0.14/quirks/swarms_improve_links.txt"
+  exits 0 "$ORDAIN" run raft/swarm --seed 3 --delay 12ms --duration 2s --set fault_semantics=0.14 \
+    --format json
+  holds "r['digest'] == '$digest'"
+}
+
+# `live` refuses the BUGGIFY points that it cannot fire.
+case_buggify_in_live_mode() {
+  exits 2 "$ORDAIN" live ping/happy --set buggify=10%
+  grep -q BUGGIFY stderr
+}
+
 # A named kind of fault must act in some run, also in a campaign that is split.
 case_named_fault_never_acts() {
   scenario '"max_down": 0'

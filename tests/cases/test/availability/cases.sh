@@ -2,7 +2,7 @@
 . "$CASES/prelude.sh"
 
 # A server that never responds again fails the run, unless servers also ignore requests without
-# faults. If the client never returns to it, the report warns.
+# faults. If the client never returns to it, the test is undecided.
 case_hung_server_behind_failover() { # slow cpu=60
   . ./setup.sh
   gateways correct RespStore '' 7001 7002
