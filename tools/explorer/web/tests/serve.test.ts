@@ -1,13 +1,25 @@
 // `ordain serve` over a folder: what the page saves there, and the long work that it has done.
 import {type ChildProcess, spawn, spawnSync} from 'node:child_process';
+import {once} from 'node:events';
 import {copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {basename, join} from 'node:path';
+import type {Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
-import {copied, kProgram, kRoot, openSettings, Reader, showPicture} from './browser';
+import {copied, downloaded, kProgram, kRoot, openSettings, Reader, showPicture} from './browser';
 
 const home = mkdtempSync(join(tmpdir(), 'ordain-')), folder = join(home, 'my course');
-let reader: Reader, server: ChildProcess, url = '', printed = '';
+const servers: ChildProcess[] = [];
+let reader: Reader, url = '', printed = '';
+
+// Returns what the server prints.
+async function serve(...words: string[]): Promise<string> {
+  const server = spawn(kProgram, ['serve', ...words, '--port', '0'], {cwd: home, stdio: ['ignore', 'pipe', 'inherit']});
+  servers.push(server);
+  for await (const said of server.stdout!) return String(said);
+  throw new Error('the server has printed no address');
+}
+const urlIn = (text: string) => /http:\S+/.exec(text)![0];
 beforeAll(async () => {
   mkdirSync(join(folder, 'lessons'), {recursive: true});
   writeFileSync(join(folder, 'lessons/README.md'), 'No lessons yet.');
@@ -15,12 +27,11 @@ beforeAll(async () => {
     copyFileSync(join(kRoot, 'scenarios', file), join(folder, basename(file)));
   mkdirSync(join(folder, 'raft'));
   copyFileSync(join(kRoot, 'scenarios/raft/leader_crash.json'), join(folder, 'raft/leader_crash.json'));
-  server = spawn(kProgram, ['serve', folder, '--port', '0'], {cwd: home, stdio: ['ignore', 'pipe', 'inherit']});
-  for await (const said of server.stdout!) if ((url = /http:\S+/.exec((printed = String(said)))?.[0] ?? '')) break;
+  url = urlIn((printed = await serve(folder)));
   reader = await Reader.start();
 });
 afterAll(async () => {
-  server.kill();
+  for (const server of servers) server.kill();
   await reader.close();
   rmSync(home, {recursive: true});
 });
@@ -37,6 +48,65 @@ it('saves a scenario beside the others, and runs it', async () => {
   await page.waitForURL(/scenario=mine\.json/);
   await page.locator('.say').waitFor();
   expect(await copied(page, 'Copy command')).toMatch(/^ordain run 'my course\/mine\.json' /);
+});
+
+const ping = (name: string, nodes = 3) => `{\n"protocol": "ping",\n"name": "${name}",\n"nodes": ${nodes}\n}`;
+const press = (page: Page, name: string) => page.getByRole('button', {name, exact: true}).click();
+async function type(page: Page, text: string) {
+  await page.locator('.cm-content').press('ControlOrMeta+a');
+  await page.keyboard.insertText(text);
+}
+
+it('remembers its file over a run and a reload, and shows another change before it overwrites that', async () => {
+  const file = join(folder, 'story.json');
+  writeFileSync(file, ping('first'));
+  const page = await reader.open('#/edit?scenario=story.json', {url});
+  await type(page, ping('second'));
+  await press(page, 'Run');
+  await openSettings(page);
+  await page.getByRole('link', {name: 'Edit', exact: true}).click();
+  await page.reload();
+  await page.locator('.cm-content').getByText('second').waitFor();
+  await press(page, 'Save');
+  await page.getByRole('status').getByText('Saved story.json.').waitFor();
+  expect(readFileSync(file, 'utf8')).toBe(ping('second'));
+
+  await type(page, ping('third'));
+  writeFileSync(file, ping('second', 5));
+  for (const reloads of [true, false]) {
+    await press(page, 'Save');
+    await page.getByRole('deletion').getByText('"nodes": 5').waitFor();
+    expect(readFileSync(file, 'utf8')).toBe(ping('second', 5));
+    if (!reloads) break;
+    await press(page, 'Keep editing');
+    await page.getByRole('alert').getByText(/^Not saved: /).waitFor();
+    await page.reload();
+    await page.locator('.cm-content').getByText('third').waitFor();
+  }
+  await press(page, 'Overwrite the file');
+  await page.getByRole('status').getByText('Saved story.json.').waitFor();
+  expect(readFileSync(file, 'utf8')).toBe(ping('third'));
+  expect(reader.complaints.splice(0)).toEqual(Array(2).fill(expect.stringContaining('412')));
+});
+
+it('saves an edit of a bundled scenario in the working directory, and offers a download without the server', async () => {
+  const page = await reader.open('#/edit?scenario=ping/happy.json', {url: urlIn(await serve())});
+  await type(page, ping('mine'));
+  expect(await page.getByLabel('File').inputValue()).toBe('happy.json');
+  await press(page, 'Save');
+  await page.getByRole('status').getByText(/^Saved happy\.json/).waitFor();
+  expect(readFileSync(join(home, 'happy.json'), 'utf8')).toBe(ping('mine'));
+  await page.reload();
+  await page.locator('.cm-content').getByText('mine').waitFor();
+
+  const server = servers.pop()!;
+  await Promise.all([once(server, 'exit'), server.kill()]);
+  await type(page, ping('later'));
+  await press(page, 'Save');
+  await page.getByRole('alert').getByText(/^Not saved: /).waitFor();
+  const download = await downloaded(page, () => press(page, 'Download'));
+  expect(readFileSync(await download.path(), 'utf8')).toBe(ping('later'));
+  expect(reader.complaints.splice(0)).toEqual([expect.stringContaining('ERR_CONNECTION_REFUSED')]);
 });
 
 it('makes a reader behind a proxy the owner once the token is opened', async () => {

@@ -30,7 +30,7 @@ export function writeAddress(page: string, about: {[key: string]: string | strin
 
 export interface Place {
   scenario?: string; // a file of the library
-  text?: string; // or, packed, a scenario that is in none
+  text?: string; // packed: a scenario that is in none, or an edit of that file
   lesson?: string; // whose challenge it is
   seed?: string;
   changes: Change[];

@@ -11,7 +11,7 @@ import type {Run} from './run';
 
 export interface Plan {
   file?: string; // of the library: "raft/leader_crash.json"
-  packed?: string; // else its text as an address holds it
+  packed?: string; // its text as an address holds it, unless that is the file's
   scenario: string; // the file's text
   seed?: string; // absent: the scenario's own
   changes: Change[];
@@ -92,7 +92,7 @@ export class Experiment {
     const plan = this.plan!;
     if (!this.offer.is_playground) return {...plan, changes: [...settings, ...continuation(plan.scenario, story.map(line => line.entry))]};
     const {scenario} = await this.core.ask({do: 'saved'});
-    return {scenario, packed: await pack(scenario), changes: []};
+    return {file: plan.file, scenario, packed: await pack(scenario), changes: []};
   }
   private storyAfter({first_event, entries}: Played): StoryLine[] {
     if (first_event === 0) return entries;

@@ -19,7 +19,8 @@ export interface Finding {
   faults?: number;
   operations?: number;
 }
-const kFindings = 'findings:';
+const kFindings = 'findings:', kSaved = 'saved:'; // these files lie outside the served folder
+const kOutside = new RegExp(`^(${kFindings}|${kSaved})`);
 const kBundled = 'raft/leader_crash.json'; // by which the bundled scenarios are recognized
 
 // What a page carries inside, as JSON in <script type="application/json" id="ordain-inside">.
@@ -28,6 +29,12 @@ export interface Inside {
   index?: Entry[]; // of the scenarios, if lessons and documents are among the files
   start?: string; // the address that it opens at, if that is no run
   open?: string | {scenario: string; seed?: string}; // what it shows first, as an address says it
+}
+
+export interface FileVersion {
+  file: string;
+  text: string;
+  version: string;
 }
 
 // The user's program, which the server's command line has named.
@@ -42,7 +49,7 @@ export class Library {
   entries: Entry[] = [];
   serves = false; // `ordain serve` on this machine: it saves scenarios, and has long work done
   private folder?: string | null; // as a command names it: "course/"; null if bundled. Only the server's owner knows it
-  private readonly versions = new Map<string, string>(); // of what was read
+  savesElsewhere = false; // in the server's working directory, because the served folder is not the user's
 
   private constructor(private readonly inside: Inside | null) {}
 
@@ -60,7 +67,9 @@ export class Library {
     this.serves = !!answer?.headers.has('Ordain-Serves');
     if (!this.serves) return;
     const read = (file: string) => fetch(file).then(reply => (reply.ok ? reply.json() : undefined));
-    [this.folder, this.program] = await Promise.all([read('folder.json'), read('program.json')]);
+    const [folder, program, saved] = await Promise.all(['folder.json', 'program.json', 'saved/index.json'].map(read));
+    Object.assign(this, {folder, program, savesElsewhere: !!saved});
+    for (const entry of (saved ?? []) as Entry[]) this.entries.push({...entry, file: kSaved + entry.file});
   }
 
   // The newest first. Only this server's own machine sees them.
@@ -80,25 +89,37 @@ export class Library {
     return this.inside !== null;
   }
   async text(file: string): Promise<string> {
+    return (await this.read(file)).text;
+  }
+  async read(file: string): Promise<FileVersion> {
     const inside = this.inside?.scenarios.find(s => s.file === file);
-    if (inside) return inside.text;
+    if (inside) return {...inside, version: ''};
     const answer = this.inside ? null : await fetch(placeOf(file));
     if (answer?.status === 422) throw await answer.json(); // not text, or too large
     if (!answer?.ok) throw {error: `file "${file}" not found`};
-    this.versions.set(file, answer.headers.get('ETag') ?? '');
-    return answer.text();
+    return {file, text: await answer.text(), version: answer.headers.get('ETag') ?? ''};
   }
-  // Refused where somebody else has changed the file since it was read, or there is one already.
-  async save(file: string, text: string): Promise<void> {
-    const known = this.versions.get(file), headers: HeadersInit = known ? {'If-Match': known} : {'If-None-Match': '*'};
-    const answer = await fetch(placeOf(file), {method: 'PUT', headers, body: text});
+  // The name under which the editor offers to save a file, and the file that a name stands for.
+  nameToSave(file: string): string {
+    const name = file.replace(kOutside, '');
+    return this.savesElsewhere && !file.startsWith(kSaved) ? name.split('/').at(-1)! : name;
+  }
+  fileToSave(name: string): string {
+    return this.savesElsewhere ? kSaved + name : name;
+  }
+  // Replaces only that version of the file. Returns what the file holds then, which is another text if it has changed.
+  async save(file: string, text: string, version?: string): Promise<FileVersion> {
+    const answer = await fetch(placeOf(file), {method: 'PUT', headers: version ? {'If-Match': version} : {'If-None-Match': '*'}, body: text})
+      .catch(cause => Promise.reject(new Error('the server does not answer; Download keeps your text', {cause})));
+    if (answer.status === 412) return this.read(file).catch(async () => Promise.reject(await answer.json()));
     if (!answer.ok) throw await answer.json();
-    this.versions.set(file, answer.headers.get('ETag')!);
     await this.look();
+    return {file, text, version: answer.headers.get('ETag')!};
   }
   // The file as a command names it, if the reader has it. The program finds the bundled ones anywhere.
   path(file: string): string | undefined {
     if (file.startsWith(kFindings)) return `ordain-failures/${file.slice(kFindings.length)}`;
+    if (file.startsWith(kSaved)) return file.slice(kSaved.length);
     if (this.inside && !this.inside.index) return file; // one run, whose file is named by its path
     if (typeof this.folder === 'string') return this.folder + file;
     return this.entries.some(entry => entry.file === kBundled) ? file.replace(/\.json$/, '') : undefined;
@@ -106,7 +127,7 @@ export class Library {
 }
 
 const placeOf = (file: string) =>
-  (file.startsWith(kFindings) ? file.replace(kFindings, 'findings/') : `scenarios/${file}`)
+  (kOutside.test(file) ? file.replace(':', '/') : `scenarios/${file}`)
     .split('/').map(encodeURIComponent).join('/');
 
 export function entryOf(file: string, text: string): Entry {

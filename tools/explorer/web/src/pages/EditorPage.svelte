@@ -5,12 +5,14 @@
   import type {Core} from '../core/questions';
   import {pack, type Place, readPlace, unpack, writePlace} from '../model/address';
   import {asFailed} from '../model/experiment.svelte';
+  import type {FileVersion} from '../model/library';
   import {refusalOf} from '../model/source';
   import Copy from '../ui/Copy.svelte';
   import Header from '../ui/Header.svelte';
   import {save} from '../ui/save';
   import type {PageProps} from './props';
-  import {keepDraft, keptDraft} from './editor/draft';
+  import Conflict from './editor/Conflict.svelte';
+  import {keepDraft, keepShownVersion, keptDraft, shownVersion} from './editor/draft';
 
   const {about, library}: PageProps = $props();
   const kFirst = 'raft/leader_crash.json';
@@ -19,15 +21,17 @@
   const place = $derived(readPlace(about));
   let editor: EditorView | undefined, core: Core | undefined, later: ReturnType<typeof setTimeout> | undefined;
   let said = $state(''), refused = $state(''), offer = $state.raw<{label: string; run: () => void}>();
-  let file = $derived(place.scenario ?? 'scenario.json');
-  let kept: {file: string; text: string} | undefined; // as it stands in the folder
+  let file = $derived(place.scenario); // that the text came from, or was last saved to
+  let name = $derived(library.nameToSave(file ?? 'scenario.json'));
+  let kept: FileVersion | undefined; // as it stands in the folder
+  let conflict = $state.raw<FileVersion>();
   let origin = '';
 
   const text = () => editor?.state.doc.toString() ?? '';
   const isKept = () => text() === kept?.text.replaceAll('\r\n', '\n');
   async function here(): Promise<Place> {
-    const {seed, changes, scenario} = place;
-    return isKept() ? {scenario: kept!.file, seed, changes} : {scenario, text: await pack(text()), seed, changes};
+    const {seed, changes} = place;
+    return isKept() ? {scenario: kept!.file, seed, changes} : {scenario: file, text: await pack(text()), seed, changes};
   }
   async function follow() {
     clearTimeout(later);
@@ -36,8 +40,13 @@
     history.replaceState(null, '', to);
     keepDraft(origin, isKept() ? undefined : text());
   }
+  function noteShown() {
+    if (isKept()) keepShownVersion(kept!.file, kept!.version);
+  }
+  const show = (insert: string) => editor!.dispatch({changes: {from: 0, to: text().length, insert}});
   function changed() {
     [said, refused, offer] = ['', '', undefined];
+    noteShown();
     keepDraft(origin, text());
     clearTimeout(later);
     later = setTimeout(follow, kSettled);
@@ -52,9 +61,9 @@
       offer = own ? undefined : {label: 'Run without your earlier changes', run: () => void run([])};
       return own && showPlace(own.place);
     }
-    const {scenario, text: packed, seed} = await here();
+    const to = writePlace({...await here(), changes});
     keepDraft(origin);
-    location.hash = writePlace({scenario: packed ? undefined : scenario, text: packed, seed, changes});
+    location.hash = to;
   }
   // `where` is such as "3:35: /network/loss".
   function showPlace(where = '') {
@@ -64,25 +73,38 @@
     editor!.focus();
   }
 
-  const download = () => save(file.split('/').at(-1)!, new Blob([text()], {type: 'application/json'}));
-  async function keep() {
+  const download = () => save(name.split('/').at(-1)!, new Blob([text()], {type: 'application/json'}));
+  async function adopt(now: FileVersion) {
+    [kept, file, conflict] = [now, now.file, undefined];
+    keepShownVersion(now.file, now.version);
+    await follow();
+    origin = location.hash;
+  }
+  async function keep(target: string, version = shownVersion(target)) {
+    if (!editor) return;
+    [said, refused, offer, conflict] = ['', '', undefined, undefined];
     try {
-      const now = {file, text: text()};
-      await library.save(now.file, now.text);
-      kept = now;
-      await follow();
-      [said, refused, offer] = [`Saved ${file}.`, '', undefined];
+      const mine = text(), now = await library.save(target, mine, version);
+      if (now.text !== mine) {
+        conflict = now;
+        throw new Error(`${name} has text that the editor has not shown`);
+      }
+      await adopt(now);
+      if (isKept()) said = `Saved ${name}${library.savesElsewhere ? ' in the folder where you started the server' : ''}.`;
     } catch (error) {
       const {place: where, error: what} = asFailed(error);
-      said = [where, what].filter(Boolean).join(': ');
+      refused = ['Not saved', where, what].filter(Boolean).join(': ');
     }
+  }
+  function loadFile(now: FileVersion) {
+    show(now.text);
+    void adopt(now);
   }
 
   async function load({text: packed, scenario}: Place): Promise<string> {
-    const name = scenario ?? (packed ? undefined : kFirst), loaded = name ? library.text(name) : undefined;
-    const inFolder = await (packed ? loaded?.catch(() => undefined) : loaded);
-    kept = inFolder === undefined ? undefined : {file: name!, text: inFolder};
-    return packed ? unpack(packed) : inFolder!;
+    const source = scenario ?? (packed ? undefined : kFirst), loaded = source ? library.read(source) : undefined;
+    kept = await (packed ? loaded?.catch(() => undefined) : loaded);
+    return packed ? unpack(packed) : kept!.text;
   }
   function edit(parent: HTMLElement) {
     const draft = keptDraft(), loading = load(place);
@@ -93,10 +115,11 @@
       core = await startCore();
       if (gone) return core.close();
       editor = await editScenario(parent, draft?.text ?? doc, core, {run: () => void run(), changed});
+      noteShown();
       if (!draft || draft.text === doc) return;
       void follow();
       said = 'Your unsaved text was restored.';
-      offer = {label: 'Discard it', run: () => editor!.dispatch({changes: {from: 0, to: text().length, insert: doc}})};
+      offer = {label: 'Discard it', run: () => show(doc)};
     })().catch(error => (refused = asFailed(error).error));
     return () => {
       gone = true;
@@ -110,14 +133,13 @@
 
 <div class="page">
   <Header>
-    <h1>{place.scenario ?? 'Scenario editor'}</h1>
+    <h1>{file?.replace(/^saved:/, '') ?? 'Scenario editor'}</h1>
     {#snippet tools()}
       <span class="roomy"><Copy what="link" text={async () => new URL(writePlace(await here(), 'edit'), location.href).href} /></span>
+      <button class="tool" onclick={download}>Download</button>
       {#if library.serves}
-        <input aria-label="File" bind:value={file} size={Math.max(16, file.length)} />
-        <button class="act" onclick={keep}>Save</button>
-      {:else}
-        <button class="tool" onclick={download}>Download</button>
+        <input aria-label="File" bind:value={name} size={Math.max(16, name.length)} />
+        <button class="act" onclick={() => keep(library.fileToSave(name))}>Save</button>
       {/if}
       <button class="act strong" onclick={() => run()} title="Run the scenario (Ctrl+Enter)">Run</button>
     {/snippet}
@@ -131,6 +153,10 @@
     </p>
   </main>
 </div>
+{#if conflict}
+  <Conflict {name} inFile={conflict.text} inEditor={text()} overwrite={() => keep(conflict!.file, conflict!.version)}
+    load={() => loadFile(conflict!)} close={() => (conflict = undefined)} />
+{/if}
 
 <style>
   .page { display: grid; grid: 'head' auto 'body' minmax(0, 1fr) / minmax(0, 1fr); height: 100%; }

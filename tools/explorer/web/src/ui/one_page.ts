@@ -5,8 +5,8 @@ import type {Inside, Library} from '../model/library';
 import {save} from './save';
 
 export async function savePage(explorer: Explorer, library: Library): Promise<void> {
-  const {file, scenario} = explorer.experiment.plan!, {name} = explorer.focus.run!.opened;
-  const here = {...explorer.place, scenario: (file && library.path(file)) ?? '', text: undefined}; // no name: the command includes the text
+  const {file, packed, scenario} = explorer.experiment.plan!, {name} = explorer.focus.run!.opened;
+  const here = {...explorer.place, scenario: (file && !packed && library.path(file)) || '', text: undefined}; // no name: the command includes the text
   const inside: Inside = {
     scenarios: [{file: here.scenario, text: scenario}], open: readAddress(writePlace(here)).about.toString(),
   };

@@ -1,6 +1,6 @@
 // The editor's unsaved text, kept for the browser tab. The address holds it too, but only after a
 // delay, and only in the history entry where it was typed.
-const kPlace = 'ordain-draft';
+const kPlace = 'ordain-draft', kShown = 'ordain-shown:';
 
 interface Draft {
   origin: string; // the address at which editing began
@@ -24,4 +24,18 @@ export function keepDraft(origin: string, text?: string): void {
     if (text === undefined) sessionStorage.removeItem(kPlace);
     else sessionStorage.setItem(kPlace, JSON.stringify({origin, address: location.hash, text}));
   } catch { /* the address alone has it, then */ }
+}
+
+// Returns the version of a file that this tab's editor has shown, and that Save may therefore replace.
+export function shownVersion(file: string): string | undefined {
+  try {
+    return sessionStorage.getItem(kShown + file) ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
+export function keepShownVersion(file: string, version: string): void {
+  try {
+    sessionStorage.setItem(kShown + file, version);
+  } catch { /* Save shows the file first, then */ }
 }
