@@ -9,7 +9,7 @@ import type {Locator, Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
 import {kEngine, pack} from '../src/model/address';
 import {measure} from './legibility';
-import {barriers, downloaded, kProgram, kRoot, openDetails, Reader, settled, showPicture} from './browser';
+import {barriers, copied, downloaded, kProgram, kRoot, openDetails, Reader, settled, showPicture} from './browser';
 
 const kWide = {width: 1440, height: 900}, kProjector = {width: 1024, height: 768}, kPhone = {width: 390, height: 844};
 const folder = mkdtempSync(join(tmpdir(), 'ordain-'));
@@ -30,13 +30,24 @@ const told = (text: string | RegExp, on = page) => here(on).getByRole('status').
 const inMenu = async (item: Locator) => (await button('Menu').click(), item.click());
 const loaded = () => page.locator('.run[aria-busy=false]').waitFor();
 
-async function go(hash: string, viewport = kWide) {
+// Arrives as a reader who has only these saved answers.
+async function go(hash: string, viewport = kWide, saved = {}) {
   await page.evaluate(() => void (location.hash = '#/read'));
   await page.getByRole('heading', {name: /^Teaching/}).waitFor();
+  await page.evaluate(text => localStorage.setItem('ordain-lessons', text), JSON.stringify(saved));
   await page.setViewportSize(viewport);
   await page.evaluate(to => void (location.hash = to), hash);
   await page.locator('h1', {hasNotText: /^Teaching/}).waitFor();
 }
+const follow = (hash: string) => page.evaluate(to => void (location.hash = to), hash);
+async function isDone(title: RegExp): Promise<boolean> {
+  await follow('#/');
+  return /done/.test((await link(title).textContent())!);
+}
+// As release 0.14 stored a lesson.
+const savedBy014 = (name: string, part: number, done: boolean, work: string) =>
+  ({[`lessons/${name}.md`]: {part: part - 1, done, address: `#/lesson?file=lessons/${name}.md&part=${part}&${work}&engine=0.14`}});
+const settingsOf = (part: number, settings: string[]) => settings.map(one => `&set${part}=${encodeURIComponent(one)}`).join('');
 // `part` is the number in a link.
 const lesson = (name: string, part?: number, viewport = kWide) => go(`#/lesson?file=lessons/${name}.md${part ? `&part=${part}` : ''}`, viewport);
 // Whether a click in its middle would reach the element, without scrolling.
@@ -144,15 +155,51 @@ it('asks again if a link has an option that does not exist', async () => {
   await button('Check').waitFor();
 });
 
-it('keeps saved answers when a link without any is followed, until the reader starts over', async () => {
-  const saved = () => page.evaluate(() => JSON.parse(localStorage.getItem('ordain-lessons')!)['lessons/multi_paxos.md'].address as string);
-  await go(`#/lesson?file=lessons/multi_paxos.md&part=3&answer3=1&engine=${kEngine}`);
+it('finds the answers that 0.14 saved by every way into the lesson, until the reader starts over', async () => {
+  await go('#/', kWide, savedBy014('election', 4, true, 'answer4=2'));
+  await link('Lesson on Raft').click();
+  await told(/orrect\./);
+  await follow('#/lesson?file=lessons/logical_time.md&part=99');
+  await link('Next lesson').click();
+  await told(/orrect\./);
+  await follow('#/lesson?file=lessons/election.md&part=3');
+  await page.getByText(/^3 of \d+$/).waitFor();
   await button('Next').click();
-  await lesson('multi_paxos', 1);
-  await button('Next').click();
-  await expect.poll(saved).toMatch(/part=2&answer3=1/);
+  await page.reload();
+  await told(/orrect\./);
+  expect(await isDone(/^Leader election/)).toBe(true);
+  await link(/^Leader election/).click();
   await inMenu(button('Start over'));
-  await expect.poll(saved).not.toContain('answer3');
+  await follow('#/lesson?file=lessons/election.md&part=4');
+  await button('Check').waitFor();
+  expect(await isDone(/^Leader election/)).toBe(false);
+});
+
+it('shows the answers of another person’s link, and keeps the reader’s own', async () => {
+  const theirs = `#/lesson?file=lessons/majorities.md&part=4&answer4=1&engine=${kEngine}`;
+  await go(theirs, kWide, savedBy014('majorities', 4, false, 'answer2=2&answer4=3'));
+  await button('Next').click();
+  await button('Previous').click();
+  await page.reload();
+  await told('Incorrect.');
+  expect(page.url()).not.toContain('answer2');
+  await link('Open your own').click();
+  await told(/^Correct\./);
+  await follow(theirs);
+  await button('save these as yours').click();
+  await page.reload();
+  await page.waitForURL(/answer2=2&answer4=1/);
+});
+
+it('keeps an answer over a reload during its playback', async () => {
+  await lesson('majorities', 2);
+  await here().getByRole('radio').nth(1).check();
+  await page.emulateMedia({reducedMotion: 'no-preference'});
+  await page.evaluate('window.requestAnimationFrame = () => 0'); // the playback never ends
+  await button('Check').click();
+  await page.reload();
+  await page.emulateMedia({reducedMotion: 'reduce'});
+  await told(/^Correct\./);
 });
 
 it('highlights the rule that has fired last', async () => {
@@ -230,8 +277,7 @@ it('grades what a student breaks, and keeps it through Explore, Back, a reload a
   await page.evaluate(() => Object.defineProperty(navigator, 'clipboard', {value: undefined})); // as over plain HTTP
   await inMenu(button('Copy link'));
   const handedIn = new URL(await page.getByRole('textbox', {name: 'The link'}).inputValue()).hash;
-  await go('#/');
-  expect(await link(/^Ping:/).textContent()).not.toMatch(/done/);
+  expect(await isDone(/^Ping:/)).toBe(false);
   await go(handedIn);
   await button('Next').click();
   await page.getByText('1 of 4 answers correct').waitFor();
@@ -261,19 +307,20 @@ it('lets a student submit a request to Raft, and marks a lesson done only when i
   await button(/^Remove: Put/).waitFor();
   await button('Check').click();
   await told(/^Correct\./);
+  expect(await isDone(/^Log replication/)).toBe(false);
   const {events, set} = [...answers('linearizability').values()].at(-1)!;
-  const solution = [...events!.map(event => `/events/-=${JSON.stringify(event)}`), ...set!].map(one => `&set6=${encodeURIComponent(one)}`);
-  await go(`#/lesson?file=lessons/linearizability.md&part=5&answer4=2&set5=/mutants=[]&answer5=1${solution.join('')}&answer6=1`);
+  const solution = settingsOf(6, [...events!.map(event => `/events/-=${JSON.stringify(event)}`), ...set!]);
+  await go(`#/lesson?file=lessons/linearizability.md&part=5&answer4=2&set5=/mutants=[]&answer5=1${solution}&answer6=1`);
+  await button('save these as yours').click();
   await button('Next').click();
   await link('Next lesson').click();
   await page.getByRole('heading', {name: 'Two-phase and three-phase commit'}).waitFor();
-  await go('#/');
-  expect([await link(/^Linearizability of/).textContent(), await link(/^Log replication/).textContent()].map(text => /done/.test(text!)))
-    .toEqual([true, false]);
+  expect(await isDone(/^Linearizability of/)).toBe(true);
 });
 
-it('lets a student solve a challenge in the playground, and records it beside the earlier answers', async () => {
-  await go('#/lesson?file=lessons/majorities.md&part=8&answer2=2');
+it('lets a student solve a challenge in the playground, and saves it at once beside the earlier answers', async () => {
+  const work = `answer2=2&answer4=3${settingsOf(7, answers('majorities').get('Break it: make the cluster unavailable')!.set!)}&answer7=1`;
+  await go('#/lesson?file=lessons/majorities.md', kWide, savedBy014('majorities', 8, false, work));
   await link('Open the playground').click();
   const act = async (...names: (string | RegExp)[]) => {
     for (const name of names) await button(name).first().click();
@@ -289,9 +336,18 @@ it('lets a student solve a challenge in the playground, and records it beside th
   await act(/^n1, /, 'Crash');
   await page.keyboard.press('s');
   await page.getByRole('heading', {name: 'Solved'}).waitFor();
+  const solved = new URL(await copied(page, 'Copy link')).hash;
+  expect(await isDone(/^Majority quorums/)).toBe(true);
+  await page.reload();
+  await link(/^Majority quorums/).click();
+  await page.getByText('4 of 4 answers correct').waitFor();
+
+  await go(solved); // as a classmate
   await link('Back to the lesson').click();
-  await told(/^Correct\./);
-  await page.getByText('2 of 4 answers correct').waitFor();
+  await page.getByText('1 of 4 answers correct').waitFor();
+  await link('Open your own').click();
+  await page.getByText('1 of 8', {exact: true}).waitFor();
+  expect(page.url()).not.toContain('answer');
 });
 
 it('shows in the table of ballots only what has happened at this step', async () => {

@@ -10,6 +10,12 @@ export function acceptAddress(): string {
 /** Writes the shown page's address, unless the reader is leaving that page. */
 export function recordAddress(address: string, how: 'pushState' | 'replaceState' = 'replaceState'): void {
   if (location.hash !== current) return;
-  history[how](null, '', address);
+  history[how](history.state, '', address);
   acceptAddress();
 }
+
+/** Marks the history entry as the reader's own work. A reload and Back keep the mark, and a copied link does not. */
+export function claimAddress(): void {
+  if (location.hash === current) history.replaceState({isOwn: true}, '');
+}
+export const isOwnAddress = (): boolean => !!history.state?.isOwn;

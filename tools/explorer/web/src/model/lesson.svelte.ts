@@ -8,6 +8,7 @@ import type {Explorer} from './explorer.svelte';
 import {type Attempt, type Attempts, type LessonState, limitOf, renumbered, startOf} from './lesson_attempts';
 import {isAllowed} from './lesson_fields';
 import type {Library} from './library';
+import {rememberWork} from './progress';
 import {resolve} from './shelf';
 
 type Texts = Pick<AskGrade, 'lesson' | 'paths' | 'scenarios'>;
@@ -30,6 +31,7 @@ export class Reading {
   moving = $state(true); // the run is on its way to the current part
   loading = $state(false); // the explorer still has the run of another part
   touched = $state(false); // the reader has done more than open a link
+  isOwn = $state(false); // the answers are the reader's, and are saved; otherwise they came with a link
   presenting = $state(false);
   teaching = $state(false);
 
@@ -37,10 +39,11 @@ export class Reading {
     readonly file: string, readonly lesson: Lesson, readonly texts: Texts, readonly explorer: Explorer,
   ) {}
 
-  static async open(state: LessonState, library: Library, explorer: Explorer): Promise<Reading> {
+  static async open(state: LessonState, library: Library, explorer: Explorer, isOwn = false): Promise<Reading> {
     const {file} = state, {core} = explorer.experiment, texts = await loadTexts(library, file, core);
     const out = new Reading(file, await core.ask({do: 'lesson', ...texts}), texts, explorer);
     await out.restore(state);
+    if (isOwn) out.claim();
     return out;
   }
 
@@ -57,9 +60,8 @@ export class Reading {
     return this.attempts[this.part]?.settings ?? [];
   }
   get state(): LessonState {
-    const {file, part, attempts, presenting} = this, {focus, player, live} = this.explorer;
+    const {file, part, linkOf, presenting} = this, attempts = {...this.attempts, ...this.submitted}, {focus, player, live} = this.explorer;
     const elsewhere = !this.moving && !player.playing && !live && focus.step !== this.home.step;
-    const linkOf = (index: number) => this.lesson.links.indexOf(index);
     return {file, part: linkOf(part), attempts: renumbered(attempts, linkOf), presenting, step: elsewhere ? focus.step : undefined};
   }
   get questions(): number[] {
@@ -70,9 +72,6 @@ export class Reading {
     const {question} = this.lesson.parts[part];
     if (question?.kind === 'predict') return this.attempts[part]?.answer === undefined;
     return !!question && !this.results[part]?.grade?.right;
-  }
-  get done(): boolean {
-    return this.reached === this.lesson.parts.length - 1 && !this.questions.some(i => this.isOpen(i));
   }
   // The last part that the contents list: later titles may give an open question away.
   get lastShown(): number {
@@ -95,6 +94,7 @@ export class Reading {
     const {focus, player, zoom} = this.explorer, mine = ++this.moves;
     this.loading ||= this.lesson.parts[to].run !== this.current.run;
     Object.assign(this, {part: to, reached: Math.max(this.reached, to), moving: true, touched: true});
+    this.save({});
     const fresh = await this.stage();
     if (mine !== this.moves) return;
     const {home} = this, time = home.time_ns ?? focus.run!.timeOf(home.step);
@@ -116,10 +116,10 @@ export class Reading {
   // Plays on until the question is decided, and only then says who was right.
   async predict(option: number): Promise<void> {
     const {part, current} = this, attempt = {settings: [], answer: option};
-    await this.decide(async () => {
+    await this.decide(attempt, async () => {
       const result = await this.grade(part, attempt);
       if (part === this.part) {
-        this.record(part, undefined);
+        this.attempts = {...this.attempts, [part]: undefined}; // the run plays without the reader's changes
         await this.show(part);
         await this.explorer.player.playTo(current.end.step, current.end.time_ns);
         this.explorer.zoom.leadUpTo(this.explorer.focus.time);
@@ -131,7 +131,7 @@ export class Reading {
   async check(): Promise<void> {
     const {part, settings} = this, {kind} = this.current.question!, {focus} = this.explorer, {time} = focus;
     const attempt = {settings, answer: kind === 'spot' ? focus.step : 1};
-    await this.decide(async () => {
+    await this.decide(attempt, async () => {
       const result = await this.grade(part, attempt);
       if (this.attempts[part]?.settings.join() !== settings.join() && settings.length) return; // changed meanwhile
       if (kind === 'fix' && part === this.part && (await this.stage())) await focus.toTime(time);
@@ -158,9 +158,17 @@ export class Reading {
   async startOver(): Promise<void> {
     const attempts = Object.fromEntries(this.lesson.parts.map((_, i) => [i, undefined])); // which replace saved ones
     Object.assign(this, {attempts, results: {}, reached: 0});
+    this.save(attempts);
     await this.show(0);
   }
+  // Makes the shown answers the reader's own.
+  claim(): void {
+    this.isOwn = true;
+    this.save(this.attempts);
+  }
 
+  private submitted = $state.raw<Attempts>({}); // the answer that is being decided
+  private readonly linkOf = (part: number) => this.lesson.links.indexOf(part);
   private moves = 0;
   private staged = ''; // the run and settings that were asked for last
   private readonly own = new WeakSet<Plan>(); // that the lesson has opened, and not the reader, who may return to one with Undo
@@ -186,6 +194,14 @@ export class Reading {
     this.attempts = {...this.attempts, [part]: attempt};
     this.results[part] = result;
     this.touched = true;
+    if (part in this.submitted) this.submitted = {};
+    this.save({[part]: attempt});
+  }
+  private save(changed: Attempts): void {
+    if (!this.isOwn) return;
+    const {file, part, linkOf, lesson: {parts}} = this;
+    const left = [...parts.keys()].filter(i => this.isOpen(i) || (i === parts.length - 1 && i > this.reached));
+    rememberWork({file, part: linkOf(part), attempts: renumbered(changed, linkOf)}, left.map(linkOf));
   }
   private keyOf(settings: string[]): string {
     return JSON.stringify([this.current.run, this.isChallenge, settings]);
@@ -217,13 +233,15 @@ export class Reading {
       return {failed: asFailed(error)};
     }
   }
-  private async decide(how: () => Promise<void>): Promise<void> {
+  private async decide(attempt: Attempt, how: () => Promise<void>): Promise<void> {
     if (this.busy) return;
     this.busy = true;
+    this.save((this.submitted = {[this.part]: attempt}));
     try {
       await how();
     } finally {
       this.busy = false;
+      this.submitted = {};
     }
   }
 }

@@ -6,13 +6,12 @@ import {coreInNode} from '../core/in_node';
 import type {LessonQuestion} from '../core/protocol';
 import {familyOf} from '../views';
 import {kEngine, readAddress} from './address';
-import {loadChallenge} from './challenge';
 import {Explorer} from './explorer.svelte';
 import {loadTexts, Reading} from './lesson.svelte';
 import {writeLessonState} from './lesson_attempts';
 import {stateOfLink} from './lesson_versions';
 import type {Library} from './library';
-import {migrateProgress, progress, rememberWork} from './progress';
+import {migrateProgress, ownState, progress, rememberWork} from './progress';
 import {lessonsOf} from './shelf';
 
 const kRoot = new URL('../../../../../', import.meta.url);
@@ -80,17 +79,26 @@ const answer = (part: number) => ({[part - 1]: {settings: [], answer: 1}});
 it('saved answers stay with their version, until the reader answers in the current one', async () => {
   saveInBrowser(linkTo('election.md', 'part=4&answer4=5'));
   await migrateProgress('lessons/election.md', library);
-  rememberWork({file: 'until_0_13/election.md', part: 5, attempts: answer(6)}, false);
-  rememberWork({file: 'lessons/election.md', part: 1, attempts: {}}, false);
+  rememberWork({file: 'until_0_13/election.md', part: 5, attempts: answer(6)}, [7]);
+  rememberWork({file: 'lessons/election.md', part: 1, attempts: {}}, [7]);
+  expect(ownState({file: 'lessons/election.md', attempts: {}}, false)).toMatchObject({file: 'until_0_13/election.md', part: 5});
   expect(savedAddress()).toContain('file=until_0_13/election.md&part=6&answer4=5&answer6=1&');
-  rememberWork({file: 'lessons/election.md', part: 5, attempts: answer(6)}, false);
+  rememberWork({file: 'lessons/election.md', part: 5, attempts: answer(6)}, [7]);
   expect(savedAddress()).toContain('file=lessons/election.md&part=6&answer6=1&');
+  expect(progress()['until_0_13/election.md'].address).toContain('answer4=5');
 });
 
 it('an earlier version neither changes nor uses the progress in the current one', async () => {
   const address = linkTo('election.md', 'part=4&answer4=2', kEngine);
   saveInBrowser(address);
-  rememberWork({file: 'until_0_13/election.md', part: 5, attempts: answer(6)}, true);
+  rememberWork({file: 'until_0_13/election.md', part: 5, attempts: answer(6)}, []);
   expect(progress()['lessons/election.md']).toEqual({part: 3, done: false, address});
-  expect((await loadChallenge(library, 'until_0_13/election.md', await coreInNode())).back()).toContain('part=8&answer6=1&');
+  expect(ownState({file: 'until_0_13/election.md', part: 7, attempts: {}}, false)?.attempts).toEqual(answer(6));
+});
+
+it('a tab with older answers undoes nothing that another has saved', () => {
+  saveInBrowser(linkTo('election.md', 'part=4&answer4=2', kEngine));
+  rememberWork({file: 'lessons/election.md', part: 5, attempts: answer(6)}, [7]);
+  rememberWork({file: 'lessons/election.md', part: 7, attempts: answer(8)}, [5]);
+  expect(progress()['lessons/election.md']).toMatchObject({done: true, address: expect.stringContaining('answer4=2&answer6=1&answer8=1')});
 });

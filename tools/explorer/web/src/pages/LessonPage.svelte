@@ -6,11 +6,11 @@
   import type {Failed} from '../core/protocol';
   import {asFailed} from '../model/experiment.svelte';
   import {Explorer} from '../model/explorer.svelte';
-  import {recordAddress} from '../model/history';
+  import {claimAddress, isOwnAddress, recordAddress} from '../model/history';
   import {Reading} from '../model/lesson.svelte';
   import {writeLessonState} from '../model/lesson_attempts';
   import {stateOfLink} from '../model/lesson_versions';
-  import {migrateProgress, rememberWork} from '../model/progress';
+  import {migrateProgress, ownState} from '../model/progress';
   import Header from '../ui/Header.svelte';
   import {familyOf} from '../views';
   import type {PageProps} from './props';
@@ -29,14 +29,15 @@
 
   async function open(asked: URLSearchParams) {
     close();
-    const mine = opens;
+    const mine = opens, isOwn = isOwnAddress();
     reading = failed = null;
     try {
-      const state = await stateOfLink(asked, library);
-      await migrateProgress(state.file, library);
+      const linked = await stateOfLink(asked, library);
+      await migrateProgress(linked.file, library);
       const core = await startCore();
       if (mine !== opens) return core.close();
-      const opened = await Reading.open(state, library, (explorer = new Explorer(core, familyOf)));
+      const own = ownState(linked, isOwn);
+      const opened = await Reading.open(own ?? linked, library, (explorer = new Explorer(core, familyOf)), !!own);
       if (mine === opens) reading = opened;
     } catch (error) {
       if (mine === opens) failed = asFailed(error);
@@ -62,7 +63,7 @@
     return () => clearTimeout(later);
   });
   $effect(() => {
-    if (reading?.touched) rememberWork(reading.state, reading.done);
+    if (reading?.isOwn) claimAddress();
   });
 </script>
 

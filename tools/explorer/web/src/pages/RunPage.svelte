@@ -6,7 +6,7 @@
   import {readAddress, readPlace, writePlace} from '../model/address';
   import {Explorer} from '../model/explorer.svelte';
   import {asFailed, type Plan} from '../model/experiment.svelte';
-  import {recordAddress} from '../model/history';
+  import {claimAddress, recordAddress} from '../model/history';
   import Header from '../ui/Header.svelte';
   import {familyOf} from '../views';
   import type {PageProps} from './props';
@@ -26,6 +26,7 @@
   function open(address: URLSearchParams): () => void {
     const {page} = readAddress(location.hash), started = startCore().then(core => new Explorer(core, familyOf, address.has('lesson')));
     let isCurrent = true;
+    if (address.has('lesson') && !address.has('text')) claimAddress(); // the challenge starts without anyone's actions
     shown = failed = undefined;
     started.then(async explorer => {
       const opened = await visit(explorer, page, address, library);

@@ -12,8 +12,6 @@
   const seen = progress();
   const lessons = $derived(lessonsOf(library));
   const stem = ({file}: LessonEntry) => /([^/]+)\.md$/.exec(file)![1];
-  const addressOf = ({file}: LessonEntry) =>
-    seen[file]?.address ?? writeAddress('lesson', {file, part: seen[file] && !seen[file].done ? `${seen[file].part + 1}` : undefined});
 </script>
 
 <nav aria-label="Comparisons">
@@ -25,7 +23,7 @@
   <ol>
     {#each all as lesson, i (lesson.file)}
       <li>
-        <a href={addressOf(lesson)}>
+        <a href={writeAddress('lesson', {file: lesson.file})}>
           <span class="number" aria-hidden="true">{i + 1}</span>
           <!-- eslint-disable-next-line svelte/no-at-html-tags -- our own shapes -->
           <svg viewBox="0 0 76 44" aria-hidden="true">{@html kPictures[stem(lesson)] ?? kPictures.any}</svg>

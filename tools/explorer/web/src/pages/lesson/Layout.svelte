@@ -48,6 +48,12 @@
   <main>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <article tabindex="0">
+      {#if !reading.isOwn}
+        <aside aria-label="Answers of a link">
+          These answers came with a link, and are not saved.
+          <a href={writeLessonState({file, attempts: {}})}>Open your own</a> or <button onclick={() => reading.claim()}>save these as yours</button>.
+        </aside>
+      {/if}
       {#if file !== reading.file}
         <p role="note">
           This is the earlier version of the lesson for which the link or the answers were saved.
@@ -74,8 +80,9 @@
   article { grid-area: text; position: relative; overflow-y: auto; padding: 12px 20px 8px var(--gap); outline-offset: -2px; }
   h1 { min-width: 0; font-size: 16px; font-weight: 600; white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
   .aim { margin-bottom: 12px; font-size: 17px; line-height: 24px; color: var(--ink-2); }
-  [role='note'] { margin-bottom: 10px; padding: 6px 10px; border-radius: 7px; font-size: 16px; background: var(--sunken); }
-  [role='note'] + :global(section) { scroll-margin-top: 100vh; } /* keeps the note in sight above a long part */
+  aside button { text-decoration: underline; }
+  aside, [role='note'] { margin-bottom: 10px; padding: 6px 10px; border-radius: 7px; font-size: 16px; background: var(--sunken); }
+  :is(aside, [role='note']) + :global(section) { scroll-margin-top: 100vh; } /* keeps the note in sight above a long part */
   .page > :global(header) { min-height: 44px; }
 
   @media (max-width: 899px) {

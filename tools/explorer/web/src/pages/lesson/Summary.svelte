@@ -10,7 +10,7 @@
 {#if reading.part === lesson.parts.length - 1 && questions.length}
   <aside aria-label="Your answers">
     <h2>{correct} of {questions.length} answers correct</h2>
-    <p>The menu lists your answers. To hand them in, copy the link there, or save the lesson as a file.</p>
+    {#if reading.isOwn}<p>The menu lists your answers. To hand them in, copy the link there, or save the lesson as a file.</p>{/if}
   </aside>
 {/if}
 

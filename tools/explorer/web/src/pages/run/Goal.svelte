@@ -2,13 +2,19 @@
 <script lang="ts">
   import type {Challenge} from '../../model/challenge';
   import type {Explorer} from '../../model/explorer.svelte';
+  import {isOwnAddress} from '../../model/history';
   import {title} from '../../model/story';
   import Prose from '../../ui/Prose.svelte';
 
   const {explorer, challenge}: {explorer: Explorer; challenge: Challenge} = $props();
   const {violations} = $derived(explorer.experiment.now.opened);
   const solved = $derived(violations.some(({property}) => property === challenge.violates));
-  const back = $derived(challenge.back(solved ? {events: explorer.editor.own.map(line => line.entry), time: explorer.focus.end} : undefined));
+  const isOwn = isOwnAddress();
+  const solution = $derived(solved ? {events: explorer.editor.own.map(line => line.entry), time: explorer.focus.end} : undefined);
+  const back = $derived(challenge.back(isOwn ? undefined : solution));
+  $effect(() => {
+    if (solution && isOwn) challenge.save(solution);
+  });
 </script>
 
 <section aria-label="Challenge" class={{solved}}>
