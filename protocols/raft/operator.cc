@@ -12,46 +12,34 @@ namespace ordain::raft {
 namespace {
 
 // What became of a request, from the least to the most that was achieved.
-enum class AdminOutcome : uint8_t { not_asked, unanswered, given_up, already_so, begun };
+enum class AdminOutcome : uint8_t { not_asked, no_leader, already_so, tested };
 
 // Returns the outcome of each request by its number.
 std::map<uint64_t, AdminOutcome> admin_outcomes(const std::vector<FactEvent>& facts) {
   std::map<uint64_t, AdminOutcome> out;
-  std::map<uint64_t, AdminCommand> open;
+  std::map<uint64_t, uint64_t> open;  // with the numbers of the events that asked
+  bool has_leader = false;
+  uint64_t last_change = 0;
   for (const FactEvent& event : facts) {
     if (event.fact.is<AdminResumed>()) break;  // the faults have ended
-    if (event.fact.is<AdminAsked>()) {
-      const auto asked = event.fact.as<AdminAsked>();
-      open[asked.number] = asked.command;
-      out.try_emplace(asked.number, AdminOutcome::unanswered);
-    } else if (event.fact.is<AdminEnded>()) {
-      const auto ended = event.fact.as<AdminEnded>();
-      open.erase(ended.number);
-      out[ended.number] = std::max(out[ended.number],
-                                   ended.done ? AdminOutcome::already_so : AdminOutcome::given_up);
-    } else {
-      for (const auto& [number, command] : open) {
-        if ((command == AdminCommand::transfer) == event.fact.is<TransferBegan>())
-          out[number] = AdminOutcome::begun;
-      }
-    }
+    has_leader |= event.fact.is<Elected>();
+    if (event.fact.is<ConfigAppended>()) last_change = event.event;
+    if (event.fact.is<AdminAsked>()) open[event.fact.as<AdminAsked>().number] = event.event;
+    for (const auto& [number, asked_at] : open)
+      out[number] = has_leader ? AdminOutcome::tested : AdminOutcome::no_leader;
+    if (!event.fact.is<AdminEnded>()) continue;
+    const auto ended = event.fact.as<AdminEnded>();
+    if (ended.done && ended.command != AdminCommand::transfer && last_change < open[ended.number])
+      out[ended.number] = AdminOutcome::already_so;
+    open.erase(ended.number);
   }
   return out;
 }
 
 const char* why_idle(AdminOutcome outcome) {
-  switch (outcome) {
-    case AdminOutcome::not_asked:
-      return "the faults ended before its turn";
-    case AdminOutcome::unanswered:
-      return "no leader accepted it before the faults ended";
-    case AdminOutcome::given_up:
-      return "no leader accepted it in any attempt";
-    case AdminOutcome::already_so:
-      return "the cluster was already in that state";
-    default:
-      return "";
-  }
+  if (outcome == AdminOutcome::not_asked) return "the faults ended before its turn";
+  if (outcome == AdminOutcome::no_leader) return "no leader had been elected yet";
+  return outcome == AdminOutcome::already_so ? "the cluster was already in that state" : "";
 }
 
 }  // namespace
@@ -67,7 +55,7 @@ std::vector<ScriptedStep> judge_admin_steps(const std::vector<AdminStep>& steps,
     AdminOutcome best = AdminOutcome::not_asked;
     for (uint32_t n = 0; request != outcomes.end() && (step.times == 0 || n < step.times); ++n)
       best = std::max(best, (request++)->second);
-    if (step.servers.empty() && best != AdminOutcome::not_asked) best = AdminOutcome::begun;
+    if (step.servers.empty() && best == AdminOutcome::already_so) best = AdminOutcome::tested;
     earliest = earliest + step.after_low;
     out.push_back({"/admin/" + std::to_string(out.size()),
                    std::string(enum_name(step.command)) + " step", earliest, why_idle(best)});

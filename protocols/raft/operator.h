@@ -95,8 +95,8 @@ struct Operator {
   void end(size_t place, bool done, Ctx& ctx);
 };
 
-// A step has acted if a leader began to carry it out. One that names no server needs only be asked
-// for, since it may pick a server that is in that state already.
+// A step has acted even if the leader refuses it, since that may be what the scenario tests. Only
+// chance decides whether the target of a transfer leads already, or a random server is a member.
 std::vector<ScriptedStep> judge_admin_steps(const std::vector<AdminStep>& steps,
                                             const std::vector<FactEvent>& facts);
 

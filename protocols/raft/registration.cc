@@ -409,7 +409,7 @@ void register_protocol(Registry& registry) {
   };
   raft.check_config = check_config;
   raft.scripted_steps = {
-      fact_types<AdminAsked, AdminEnded, AdminResumed, TransferBegan, ConfigAppended>(),
+      fact_types<AdminAsked, AdminEnded, AdminResumed, Elected, ConfigAppended>(),
       [](const ClusterPlan& plan, const std::vector<FactEvent>& facts) {
         return judge_admin_steps(config_of(plan).admin, facts);
       }};

@@ -105,6 +105,9 @@ case_idle_admin_step() {
     "admin": [{"ask": "remove", "servers": "n3", "after": "400ms"}]}'
   exits 0 "$ORDAIN" run s.json --seed 1
   exits 2 "$ORDAIN" run s.json --duration 300ms
+  exits 4 "$ORDAIN" run s.json --seed 1 --set /config/admin/0/after=0s --set /config/admin/0/attempts=1 \
+    --set 'election_timeout=["500ms", "600ms"]'
+  says 'no leader had been elected'
   sed -i s/remove/add/ s.json
   exits 4 "$ORDAIN" run s.json --seed 1
   exits 4 "$ORDAIN" fuzz s.json --runs 2 --jobs 1
