@@ -95,8 +95,9 @@ struct Operator {
   void end(size_t place, bool done, Ctx& ctx);
 };
 
-// A step has acted even if the leader refuses it, since that may be what the scenario tests. Only
-// chance decides whether the target of a transfer leads already, or a random server is a member.
+// A step has acted even if the leader refuses it, since that may be what the scenario tests, or if
+// the target of a transfer leads already, which is chance. Steps without servers make up a random
+// schedule that may outlast the run, so one of each command is enough.
 std::vector<ScriptedStep> judge_admin_steps(const std::vector<AdminStep>& steps,
                                             const std::vector<FactEvent>& facts);
 
