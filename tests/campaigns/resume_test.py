@@ -125,7 +125,9 @@ class Campaigns(unittest.TestCase):
     def test_a_command(self):
         (self.folder / "test.sh").write_text(COMMAND)
         (self.folder / "Procfile").write_text("job: sh test.sh\n")
-        self.assertEqual(len(self.check(["--cluster", "."], 16)[1]), 2)
+        self.finish([ORDAIN, "test", "--cluster", ".", "--store", "../store", "--format", "json"])
+        words = ["../store/latest/scenario.json", "--cluster", "."]
+        self.assertEqual(len(self.check(words, 16)[1]), 2)
 
     if IS_THOROUGH:
         def test_large_blocks(self):
