@@ -100,6 +100,7 @@ std::optional<CallOutcome> ask_child_ahead(const HandlerName& name, uint32_t mar
     end_child_ahead();
     return outcome_if_blocked();
   }
+  if (hung_calls.contains(mark)) end_child_ahead();  // one wait is enough
   if (child_ahead != nullptr) {
     if (child_survives(mark, [](const CrashCause&) { return false; })) return std::nullopt;
     end_child_ahead();

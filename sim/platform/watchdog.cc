@@ -26,7 +26,8 @@ int64_t cpu_ns_of_thread() {
 }
 
 void sample_call(int /*signal*/) {
-  constexpr int64_t kShareIfExpected = 50, kMargin = 4;
+  // A report repeats its run some dozens of times, which together may take about one limit.
+  constexpr int64_t kShareIfExpected = 100, kMargin = 4;
   const bool was_sampled = is_in_limited_call() && handler_exit.call == CallState::sampled;
   handler_record().is_in_long_call = was_sampled;
   if (!is_in_limited_call()) return;
@@ -54,7 +55,7 @@ void tick_if_needed() {
   sigemptyset(&own);
   sigaddset(&own, SIGVTALRM);
   ::pthread_sigmask(SIG_UNBLOCK, &own, nullptr);
-  constexpr timeval kSamplingPeriod{0, 20'000};
+  constexpr timeval kSamplingPeriod{0, 10'000};
   const itimerval ticks{kSamplingPeriod, kSamplingPeriod};
   ::setitimer(ITIMER_VIRTUAL, &ticks, nullptr);
 }

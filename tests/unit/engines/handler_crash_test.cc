@@ -222,9 +222,9 @@ TEST_F(HandlerCrash, ACrashOutsideAHandlerNamesTheLastOne) {
 }
 
 TEST_F(HandlerCrash, EachSubcommandNamesAHandlerThatHangs) {
-  write(R"("does": "spin")", R"(, "limits": {"handler_time": "40ms"})");
+  write(R"("does": "spin")", R"(, "limits": {"handler_time": "20ms"})");
   const std::string reason = "n2 hangs in Door::on(Knock)";
-  expect_says("run s.json --save-repro r.json", 1, "no_hang: " + reason);
+  expect_says("run s.json --save-repro r.json", 1, "no_hang is violated: " + reason);
   expect_says("replay r.json --strict", 0, reason);
   expect_says("replay r.json --expect-pass", 1, reason);
   expect_says("shrink r.json", 1, "hangs, so it cannot be shrunk");
