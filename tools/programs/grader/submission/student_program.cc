@@ -12,6 +12,7 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "tools/files/typed_command.h"
+#include "tools/files/variables.h"
 
 namespace ordain::grader {
 namespace {
@@ -96,7 +97,10 @@ std::string StudentProgram::words() const {
   out += " --bin " + shell_word(command.bin);
   const auto is_option = [](const std::string& word) { return word.starts_with('-'); };
   if (std::any_of(command.arguments.begin(), command.arguments.end(), is_option)) out += " --";
-  for (const std::string& each : command.arguments) out += " " + shell_quoted(each);
+  std::vector<std::string> all = command.arguments;
+  all.insert(all.begin(), command.bin);
+  all = without_values(std::move(all));
+  for (size_t i = 1; i < all.size(); ++i) out += " " + shell_quoted(all[i]);
   return out;
 }
 
