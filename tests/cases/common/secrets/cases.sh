@@ -13,21 +13,22 @@ restart() { echo '/faults=[{"at": "1.5s", "crash": "'"$1"'", "for": "50ms"}]'; }
 
 # saves WORD...: makes a failing test and its files. Sets $again, $repro and $program.
 saves() {
-  local flags=(--store out/store --junit out/junit.xml --jobs 1 --shrink-replays 3)
-  ordain 1 test "${flags[@]}" --save-scenario out/scenario.json --report out/page.html "$@"
-  ordain 1 test "${flags[@]}" --runs 2 --format json "$@"
+  local flags=(--store out/store --junit out/junit.xml --jobs 1)
+  ordain 1 test "${flags[@]}" --no-shrink --save-scenario out/scenario.json --report out/page.html \
+    "$@"
+  ordain 1 test "${flags[@]}" --shrink-replays 2 --runs 1 --format json "$@"
   again=$(value 'r["failures"][0]["again"]') repro=$(value 'r["failures"][0]["repro"]')
-  program=${again/replay $repro/}
-  program=${program#ordain }
+  program=${again/ "$repro"/}
+  program=${program#ordain replay }
 }
 
 # continues: the printed options take the exported values, in each subcommand that saves a run.
 continues() {
   pasted 0 "$again"; says 'the digest is the same'
   pasted 0 "replay $repro --verbose --trace out/trace.ndjson --report out/replay.html $program"
-  pasted 0 "shrink $repro --replays 3 --jobs 1 --out out/shrunk.json $program"
-  local campaign="fuzz out/scenario.json --runs 1 --jobs 1 --no-shrink --out out/found"
-  pasted 1 "$campaign --resume out/resume ${1-$program}"
+  pasted 0 "shrink $repro --replays 2 --jobs 1 --out out/shrunk.json $program"
+  local campaign="fuzz out/scenario.json --runs 1 --jobs 1"
+  pasted 1 "$campaign --no-shrink --out out/found --resume out/resume ${1-$program}"
   pasted 1 "$campaign --shard 0/1 --report out/shards/ ${1-$program}"
   python3 -S search.py out canary
   for file in "$repro" out/resume out/shards/*; do
@@ -37,7 +38,8 @@ continues() {
 
 # No value of a lone command's variable is printed or saved. A replay needs the same values.
 case_command() {
-  saves --env ONE=canary1 -- TWO=canary2 env -u X THREE=canary3 sh -c 'exit $((${#ONE} + ${#TWO} + ${#THREE}))'
+  saves --env ONE=canary1 -- TWO=canary2 env -u X THREE=canary3 \
+    sh -c 'exit $((${#ONE} + ${#TWO} + ${#THREE}))'
   says 'status 21'
   export ONE=canary1 TWO=canary2
   pasted 2 "$again"; says 'export THREE'
@@ -78,17 +80,17 @@ case_key() {
   echo A=canary1 >.env
   save() { ordain 1 test --no-store --save-repro "out/$1.json" "${@:2}"; }
   for user in one two; do
-    XDG_CACHE_HOME=$PWD/$user save "file_$user" --cluster .
+    XDG_CACHE_HOME=$PWD/$user save "file_$user" --cluster Procfile
     XDG_CACHE_HOME=$PWD/$user save "value_$user" -- A=canary2 false
   done
   [[ $(stat -c %a one/ordain/key) == 600 ]]
   [[ $(diff out/file_{one,two}.json | grep -cE '^< +"(\./|the file )\.env"') == 2 ]]
   [[ $(diff out/value_{one,two}.json | grep -c '^< *"the variable A"') == 1 ]]
   ordain 0 replay out/value_one.json -- A=canary2 false
-  ordain 0 replay out/file_one.json --cluster .
+  ordain 0 replay out/file_one.json --cluster Procfile
   if grep warning stderr; then fail 'a warning'; fi
   echo B=1 >>.env
-  XDG_CACHE_HOME=$PWD/one ordain 0,1 replay out/file_one.json --cluster .
+  XDG_CACHE_HOME=$PWD/one ordain 0,1 replay out/file_one.json --cluster Procfile
   says 'changed since the run was saved: .*the file .env'
   python3 -S search.py out canary
 }

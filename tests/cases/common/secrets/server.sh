@@ -4,9 +4,5 @@
 echo started >data
 sync data .
 [ "${1-}" != server ] || exec sleep 1000
-exec /usr/bin/python3 -S -c 'import json, sys
-for line in sys.stdin:
-    request = json.loads(line)
-    body = request["body"]
-    body.update(type=body["type"] + "_ok", in_reply_to=body["msg_id"])
-    print(json.dumps({"src": request["dest"], "dest": request["src"], "body": body}), flush=True)'
+exec sed -uE 's/"src"/"was_src"/; s/"dest"/"src"/; s/"was_src"/"dest"/
+              s/"msg_id"/"in_reply_to"/; s/("type": ?"[a-z]+)/\1_ok/'
