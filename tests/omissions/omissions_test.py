@@ -175,6 +175,62 @@ def command(case):
                      *words).returncode
 
 
+def membership(case):
+    at = case.random.randrange(300, 900)
+    after = case.pick("late fault", at, at + 60_000)
+    step = {"ask": "remove", "servers": ["n3"], "after": f"{after}ms"}
+    case.write("scenario.json", {"protocol": "raft", "nodes": 3, "duration": "2s",
+                                 "clients": {"count": 1, "operations": 20},
+                                 "config": {"admin": [step]}})
+    return case.campaign(case.options.ordain)
+
+
+def comparison(case):
+    case.write("scenario.json", {"protocol": "raft", "nodes": 3, "duration": "2s",
+                                 "clients": {"count": 2, "operations": 400},
+                                 "faults": [case.fault(*NODE_FAULTS)]})
+    return case.call(case.options.ordain, "run", "scenario.json", "--compare", "raft,multi_paxos",
+                     "--seed", case.seed(), "--runs", 2, "--jobs", 1).returncode
+
+
+def placements(case):
+    fact = case.pick("renamed fact", "elected", "halted")
+    case.write("scenario.json", {"protocol": "raft", "nodes": 3, "events": [
+        {"put": {"x": 1}, "expect": "ok"}, {"expect": {"fact": fact}}]})
+    return case.call(case.options.ordain, "explore", "scenario.json", "--seed", case.seed(),
+                     "--jobs", 1).returncode
+
+
+def schedules(case):
+    case.write("scenario.json", {
+        "protocol": "echo", "nodes": 1, "clients": {"count": case.random.choice([1, 2])},
+        "config": {"renamed": case.pick("renamed fact", False, True)}, "explore": {"timeouts": 0}})
+    return case.call(case.options.echo, "explore", "scenario.json").returncode
+
+
+def saved_run(case):
+    fault = {"at": f"{case.random.randrange(300, 1200)}ms", **case.random.choice(NODE_FAULTS),
+             "for": "300ms"}
+    case.write("scenario.json", {"protocol": "raft", "nodes": 3, "duration": "2s",
+                                 "clients": {"count": 2, "operations": 400}, "faults": [fault]})
+    case.call(case.options.ordain, "run", "scenario.json", "--seed", case.seed(), "--save-repro",
+              "saved.json")
+    at = case.pick("late fault", "1s", "50s")
+    verb = case.random.choice([["run"], ["fuzz", "--runs", 3, "--jobs", 1]])
+    return case.call(case.options.ordain, *verb, "saved.json", "--set",
+                     f"/faults/0/at={at}").returncode
+
+
+def fix(case):
+    """The change that fixes nothing makes the saved schedule miss the bug."""
+    case.call(case.options.ordain, "run", "mutants/raft/no_uptodate", "--save-repro", "bug.json")
+    case.call(case.options.ordain, "shrink", "bug.json", "--out", "small.json")
+    (case.folder / "bug.json").unlink()
+    shift = f"heartbeat={case.random.randrange(15, 30)}ms"
+    return case.call(case.options.ordain, "replay", "small.json", "--expect-pass",
+                     "--set", case.pick("missing fix", "/mutants=[]", shift)).returncode
+
+
 OMISSIONS = {
     bundled: ("late fault", "renamed fact", *SHARD_OMISSIONS),
     swarm: ("late fault",),
@@ -183,6 +239,12 @@ OMISSIONS = {
     node: ("late fault", "removed shard"),
     cluster: ("late fault", "renamed fact"),
     command: ("filtered tests", "skipped tests"),
+    membership: ("late fault",),
+    comparison: ("late fault",),
+    placements: ("renamed fact",),
+    schedules: ("renamed fact",),
+    saved_run: ("late fault",),
+    fix: ("missing fix",),
 }
 PAIRS = [(subject, omission) for subject, omissions in OMISSIONS.items() for omission in omissions]
 
