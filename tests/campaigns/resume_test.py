@@ -90,14 +90,15 @@ class Campaigns(unittest.TestCase):
             if process.poll() is None:
                 os.killpg(process.pid, signal.SIGKILL)
 
-    def check(self, words, runs):
+    def check(self, words, runs, killed_jobs=3):
         whole = self.result(self.command(words, runs, 1))
         for seed in range(ROUNDS):
             chance = random.Random(f"{words} {seed}")
             self.file.unlink(missing_ok=True)
 
-            def resumed(until=runs):
-                return self.command(words, until, chance.randint(1, 3)) + ["--resume", self.file]
+            def resumed(until=runs, most_jobs=3):
+                jobs = chance.randint(1, most_jobs)
+                return self.command(words, until, jobs) + ["--resume", self.file]
             # Fewer runs end within a block and a batch, however fast the machine is.
             steps = []
             for until in sorted(chance.sample(range(1, runs // 2), 2)):
@@ -108,7 +109,7 @@ class Campaigns(unittest.TestCase):
             self.assertGreater(self.finish(resumed(1)).get("resumed_runs", 0), 0)
             self.remove_repros()
             for _ in range(chance.randint(1, 5) if IS_THOROUGH else 1):
-                self.kill(resumed(), chance)
+                self.kill(resumed(most_jobs=killed_jobs), chance)
             self.assertEqual(self.result(resumed()), whole, f"seed {seed}")
             if IS_THOROUGH or runs < 100:
                 data = contents(self.file)
@@ -127,7 +128,8 @@ class Campaigns(unittest.TestCase):
         (self.folder / "Procfile").write_text("job: sh test.sh\n")
         self.finish([ORDAIN, "test", "--cluster", ".", "--store", "../store", "--format", "json"])
         words = ["../store/latest/scenario.json", "--cluster", "."]
-        self.assertEqual(len(self.check(words, 16)[1]), 2)
+        # Several jobs save whichever failing run ends first, so a kill may leave a further repro.
+        self.assertEqual(len(self.check(words, 16, killed_jobs=1)[1]), 2)
 
     if IS_THOROUGH:
         def test_large_blocks(self):

@@ -284,11 +284,12 @@ class Output(Project):
 
     def test_endings_beyond_the_limit_keep_their_seeds(self):
         self.write("suite", UNREADABLE)
-        result = json.loads(self.ordain("test --runs 40 -j 1 --format json -- ./suite 256", 1))
+        result = json.loads(self.ordain("test --runs 48 -j 1 --format json -- ./suite 256", 1))
         self.assertEqual(len(result["failures"]), 11)
         seeds = [seed for each in result["failures"] for seed in each["seeds"]]
+        self.assertLess(len(seeds), 20)  # the later endings are counted as one, but not saved so
         self.assertCountEqual(seeds + result["scenarios"][0]["unsaved_seeds"],
-                              map(str, range(1, 41)))
+                              map(str, range(1, 49)))
 
     def test_shrinking_turns_no_failure_into_another_ending(self):
         self.write("race", "#!/bin/sh\n(echo 1 >done) &\nsleep 0.01\n"

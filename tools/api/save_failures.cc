@@ -318,8 +318,10 @@ void EarlyRepros::save(const std::vector<CampaignScenario>& scenarios, size_t sc
 void EarlyRepros::remove_uncited(const CampaignOutcome& outcome) const {
   for (const auto& file : created_) {
     const SavedFailure& saved = file.first;
+    // A further ending must not keep the first name merely because its worker was faster.
     const auto is_same = [&](const DistinctFailure& cited) {
-      return !cited.is_duplicate && cited.first.index() == saved.failure.first.index() &&
+      return !cited.is_duplicate && !cited.repeats_tests &&
+             cited.first.index() == saved.failure.first.index() &&
              cited.violation.fingerprint == saved.failure.violation.fingerprint;
     };
     const auto& failures = outcome.scenarios[saved.scenario].failures;

@@ -285,8 +285,10 @@ DistinctFailure& Tally::add_failure(const Violation& violation, const RunSummary
                         summary.verdict != Verdict::undecided &&
                         (expect_.violates.empty() || expect_.violates == violation.property);
   outcome_.failures.push_back({violation, summary, count, expected, ""});
-  outcome_.failures.back().ending = ending;
-  return outcome_.failures.back();
+  DistinctFailure& added = outcome_.failures.back();
+  added.ending = ending;
+  added.is_duplicate = other_endings == kMostEndings;  // no one run stands for them
+  return added;
 }
 
 // A run counts only the probes that its configuration allows. A failure outranks a missed probe,

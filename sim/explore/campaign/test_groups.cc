@@ -48,10 +48,11 @@ void rank_command_failures(ScenarioOutcome& outcome) {
   }
   const auto further = std::stable_partition(failures.begin(), failures.end(),
                                              [](const auto& each) { return !each.repeats_tests; });
-  std::stable_sort(further, failures.end(),
-                   [](const auto& a, const auto& b) { return a.count > b.count; });
+  std::stable_sort(further, failures.end(), [](const auto& a, const auto& b) {
+    return std::pair(a.is_duplicate, b.count) < std::pair(b.is_duplicate, a.count);
+  });
   for (auto each = further; each != failures.end(); ++each)
-    each->is_duplicate = each - further >= kMostFurtherFailures;
+    each->is_duplicate |= each - further >= kMostFurtherFailures;
 }
 
 std::vector<std::string> unsaved_seeds(const ScenarioOutcome& outcome) {
