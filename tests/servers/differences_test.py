@@ -89,7 +89,7 @@ class LeakChecker(Compiled):
         for name in "ASAN_OPTIONS", "LSAN_OPTIONS":
             self.assertIn("cannot run", self.ordain(f"test -- {name}=detect_leaks=1 ./main", 2))
             self.assertNotIn("\nleaks", self.ordain(f"test -- {name}=detect_leaks=0 ./main"))
-        (self.folder / "run.sh").write_text('ASAN_OPTIONS=detect_leaks=1 ./main "$@"')
+        (self.folder / "run.sh").write_text('ASAN_OPTIONS=detect_leaks=1 exec ./main "$@"')
         self.assertIn("remove that option", flat(self.ordain("test -- sh run.sh", 4)))
         self.assertIn("heap-use-after-free", self.ordain("test -- sh run.sh freed", 1))
         self.assert_only_old_rules_fail("")
