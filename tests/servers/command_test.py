@@ -259,7 +259,7 @@ class Output(Project):
         self.assertIn("12 of 12 runs failed", report)
         self.assertNotIn("no flaky test", report)
         for test in "always", "left", "right":
-            seeds = [seed for seed, text in singles.items() if re.search(f"not ok . - {test}", text)]
+            seeds = [seed for seed in singles if re.search(f"not ok . - {test}", singles[seed])]
             runs, seed = re.search(rf" {test}: (\d+) runs, seed (\d+)\n", report).groups()
             self.assertEqual(int(runs), len(seeds))
             self.assertIn(int(seed), seeds)
@@ -276,7 +276,8 @@ class Output(Project):
         self.assertIn("no flaky test", flat(self.ordain("test --runs 3 -j 1 -- ./suite 1", 1)))
         report = self.ordain("test --runs 8 -j 2 -- ./suite 2", 1)
         self.assertNotIn("no flaky test", flat(report))
-        logs = [(self.folder / path).read_text() for path in re.findall("(?m)^output +(.*)", report)]
+        paths = re.findall("(?m)^output +(.*)", report)
+        logs = [(self.folder / path).read_text() for path in paths]
         self.assertCountEqual(re.findall(r"(\w) went wrong", "".join(logs)), "qr")
         for word, line in zip(re.findall(r"\w went wrong", report),
                               re.findall("(?m)^reproduce +(.*)", report), strict=True):

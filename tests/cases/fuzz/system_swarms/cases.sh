@@ -56,10 +56,13 @@ case_one_result() { # slow
   ran 'raft=128 raft_all=128 raft_joint=[0-9]+'
   whole=$(runs) token=$(value "r['failures'][0]['seed_token']") \
     reason=$(value "r['failures'][0]['reason']")
-  truncate -s $(($(wc -c <saved) / 3)) saved
   fuzz 1 "${search[@]}" -j 2 --resume saved
   ran "$whole"
-  holds "0 < r['resumed_runs'] < 128"
+  holds "r['resumed_runs'] == r['runs']"
+  truncate -s -1 saved
+  fuzz 1 "${search[@]}" -j 2 --resume saved
+  ran "$whole"
+  holds "'resumed_runs' not in r"
   for k in 0 1 2; do fuzz 0,1 "${search[@]}" --shard $k/3 --report reports/; done
   exits 1 "$ORDAIN" merge reports --no-shrink --format json
   ran "$whole"
