@@ -242,10 +242,8 @@ std::vector<ScriptedStep> written_steps(const Scenario& scenario,
     std::erase_if(own, [&](const FactEvent& event) { return event.group != g; });
     for (ScriptedStep& step : group.scripted_steps.judge(group.plan, own)) {
       step.pointer.insert(0, config_pointer(scenario, group));
-      const std::string list = step.pointer.substr(1, step.pointer.rfind('/') - 1) + " ";
-      const auto has_list = [&](const std::string& set) { return set.find(list) != set.npos; };
-      if (scenario.tree.at_pointer(step.pointer) != nullptr &&
-          std::none_of(scenario.drawn.begin(), scenario.drawn.end(), has_list))
+      const std::string list = step.pointer.substr(0, step.pointer.rfind('/'));
+      if (scenario.tree.at_pointer(step.pointer) != nullptr && !is_sampled_setting(scenario, list))
         out.push_back(std::move(step));
     }
   }
