@@ -356,7 +356,8 @@ TEST_F(Supervision, OnlyAHandlerHasALimitAndItCanBeRaised) {
 
 TEST_F(Supervision, TheShrinkerRejectsACandidateThatHangs) {
   drums("hang_when_shrunk");
-  const std::string text = output("fuzz s.json --runs 1 --set /limits/handler_time=40ms", 1);
+  const std::string text =
+      output("fuzz s.json --runs 1 --set /limits/handler_time=20ms --shrink-replays 8", 1);
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "violated few_beats", text);
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "(6 steps; shrunk)", text);
   EXPECT_PRED_FORMAT2(testing::IsNotSubstring, "as it was found", text);

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 #include <unistd.h>
 
+#include "protocols/builtin.h"
 #include "sim/explore/campaign/campaign.h"
 #include "sim/explore/campaign/conclude.h"
 #include "sim/explore/campaign/execute.h"
@@ -62,6 +63,18 @@ TEST(LongRuns, SleepingInEveryStepIsNoHang) {
   const RunWatch nap{.before_step = [](const World&) { usleep(100'000); }};
   options.first_run = &nap;
   EXPECT_EQ(conclude(fuzz_ledger(ledger_scenario("1s"), options)).status(), api::Status::undecided);
+}
+
+TEST(LongRuns, TheLimitOfAHandlerGrowsWithTheData) {
+  const Registry registry = builtin_registry();
+  const auto limit_for = [&](const std::string& keys) {
+    const std::string text = R"({"protocol": "placement", "nodes": 100,
+        "config": {"methods": ["rendezvous"], "keys": )" +
+                             keys + "}}";
+    return prepare_run(load_scenario(text, "", registry), registry, 1).spec.limits.handler_time;
+  };
+  EXPECT_EQ(limit_for("100").ns, kHandlerTime.ns);
+  EXPECT_GT(limit_for("1000000").ns, seconds(60).ns);
 }
 
 CampaignOptions from_a_hanging_seed() {
