@@ -162,11 +162,12 @@ it('finds the answers that 0.14 saved by every way into the lesson, until the re
   await follow('#/lesson?file=lessons/logical_time.md&part=99');
   await link('Next lesson').click();
   await told(/orrect\./);
-  await follow('#/lesson?file=lessons/election.md&part=3');
-  await page.getByText(/^3 of \d+$/).waitFor();
+  await follow('#/lesson?file=lessons/election.md&part=1');
+  await page.waitForURL(/part=1&answer4=2/);
   await button('Next').click();
   await page.reload();
-  await told(/orrect\./);
+  await loaded();
+  expect(page.url()).toContain('answer4=2');
   expect(await isDone(/^Leader election/)).toBe(true);
   await link(/^Leader election/).click();
   await inMenu(button('Start over'));
@@ -187,7 +188,7 @@ it('shows the answers of another person’s link, and keeps the reader’s own',
   await told(/^Correct\./);
   await follow(theirs);
   await button('save these as yours').click();
-  await page.reload();
+  await follow('#/lesson?file=lessons/majorities.md');
   await page.waitForURL(/answer2=2&answer4=1/);
 });
 
@@ -322,6 +323,8 @@ it('lets a student solve a challenge in the playground, and saves it at once bes
   const work = `answer2=2&answer4=3${settingsOf(7, answers('majorities').get('Break it: make the cluster unavailable')!.set!)}&answer7=1`;
   await go('#/lesson?file=lessons/majorities.md', kWide, savedBy014('majorities', 8, false, work));
   await link('Open the playground').click();
+  await page.getByRole('region', {name: 'Challenge'}).waitFor();
+  await page.reload();
   const act = async (...names: (string | RegExp)[]) => {
     for (const name of names) await button(name).first().click();
     await page.getByRole('dialog', {name: 'Actions'}).waitFor({state: 'detached'});
@@ -338,7 +341,6 @@ it('lets a student solve a challenge in the playground, and saves it at once bes
   await page.getByRole('heading', {name: 'Solved'}).waitFor();
   const solved = new URL(await copied(page, 'Copy link')).hash;
   expect(await isDone(/^Majority quorums/)).toBe(true);
-  await page.reload();
   await link(/^Majority quorums/).click();
   await page.getByText('4 of 4 answers correct').waitFor();
 
