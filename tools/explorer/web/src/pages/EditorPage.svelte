@@ -165,7 +165,11 @@
   h1 { font-size: 14px; font-weight: 560; min-width: 0; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
   input { height: 32px; padding: 0 10px; border: 1px solid var(--line-2); border-radius: 7px; background: var(--surface); color: var(--ink); max-width: 40vw; }
   [role=alert] { color: var(--fault); font-weight: 560; overflow-wrap: anywhere; }
-  @media (max-width: 719px) { .roomy { display: none; } }
+  @media (max-width: 719px) {
+    .roomy { display: none; }
+    .page :global(.tools) { flex-wrap: wrap; }
+    input { max-width: 34vw; }
+  }
   [role=status] { color: var(--ink); margin-left: 8px; }
   p { padding: 10px 0; color: var(--ink-2); font-size: 13px; border-top: 1px solid var(--line); }
 </style>
