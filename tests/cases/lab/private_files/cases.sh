@@ -11,7 +11,7 @@ case_class() {
   ln -s ../lab/node.cc class/linker.cc
   exits 4 "${grade[@]}" --class class --gradebook roster.csv 7<secret
   grep -q '^linker,not_graded,.*symbolic link' grades/grades.csv
-  rm grades/gradebook.csv # a copy of the roster
+  rm grades/gradebook.csv grades/.ordain/gradebook # copies of the roster
   quotes_only_given grades/{reader,includer}/feedback.txt grades
   [[ $(stat -c %a grades) == 700 ]]
 }
