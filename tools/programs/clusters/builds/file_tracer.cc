@@ -4,6 +4,8 @@
 
 #include <fcntl.h>
 #include <linux/audit.h>
+#include <linux/filter.h>
+#include <linux/seccomp.h>
 #include <sched.h>
 #include <sys/prctl.h>
 #include <sys/ptrace.h>
@@ -19,11 +21,11 @@
 #include <cerrno>
 #include <climits>
 #include <csignal>
+#include <cstddef>
 #include <cstring>
 #include <filesystem>
 #include <fstream>
 #include <map>
-#include <set>
 
 #include "sim/base/strings.h"
 #include "sim/core/node_error.h"
@@ -46,7 +48,7 @@ constexpr long kStatx = 291;
 
 // The kernel's struct ptrace_syscall_info.
 struct SyscallInfo {
-  static constexpr uint8_t kEntry = 1;
+  static constexpr uint8_t kEntry = 1, kExit = 2;
 
   uint8_t stop = 0;
   uint32_t architecture = 0;
@@ -279,7 +281,7 @@ long trace_request(long request, pid_t thread, long address, long data) {
 struct ThreadEvents {
   std::function<bool(pid_t thread, const SyscallInfo&)> on_call;  // false ends the tracing
   std::function<void(pid_t thread, int status)> on_end;
-  bool must_follow = false;  // the processes are killed if the tracing ends
+  bool is_filtered = false;  // by stop_at_calls(); the processes then end with the tracing
 };
 
 bool report_call(pid_t thread, const ThreadEvents& events) {
@@ -290,17 +292,15 @@ bool report_call(pid_t thread, const ThreadEvents& events) {
   return info.architecture == kOwnArchitecture && events.on_call(thread, info);
 }
 
-// A seccomp filter would be faster, but a daemon could not outlive the tracer.
+// A seccomp filter is faster, but a daemon cannot outlive the tracer under one.
 std::optional<int> trace_threads(pid_t child, const std::function<void()>& release,
                                  const ThreadEvents& events) {
   constexpr long kOptions = PTRACE_O_TRACESYSGOOD | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK |
                             PTRACE_O_TRACECLONE | PTRACE_O_TRACEEXEC;
   constexpr int kCallStop = SIGTRAP | 0x80, kGroupStop = 128;
-  const bool is_attached =
-      trace_request(PTRACE_SEIZE, child, 0,
-                    kOptions | (events.must_follow ? PTRACE_O_EXITKILL : 0)) == 0 &&
-      trace_request(PTRACE_INTERRUPT, child, 0, 0) == 0;
-  if (!is_attached && events.must_follow) kill(child, SIGKILL);
+  const long more = events.is_filtered ? PTRACE_O_TRACESECCOMP | PTRACE_O_EXITKILL : 0;
+  const bool is_attached = trace_request(PTRACE_SEIZE, child, 0, kOptions | more) == 0 &&
+                           trace_request(PTRACE_INTERRUPT, child, 0, 0) == 0;
   release();
   if (!is_attached) return std::nullopt;
   for (;;) {
@@ -311,9 +311,11 @@ std::optional<int> trace_threads(pid_t child, const std::function<void()>& relea
     if (thread == child && !WIFSTOPPED(status)) return status;
     if (thread < 0 || !WIFSTOPPED(status)) continue;
     const int signal = WSTOPSIG(status), event = status >> 16;
-    if (signal == kCallStop && !report_call(thread, events)) return std::nullopt;
+    const bool is_selected = event == PTRACE_EVENT_SECCOMP;
+    if ((signal == kCallStop || is_selected) && !report_call(thread, events)) return std::nullopt;
     const bool stays_stopped = event == kGroupStop && signal != SIGTRAP;
-    trace_request(stays_stopped ? PTRACE_LISTEN : PTRACE_SYSCALL, thread, 0,
+    const auto resume = events.is_filtered && !is_selected ? PTRACE_CONT : PTRACE_SYSCALL;
+    trace_request(stays_stopped ? PTRACE_LISTEN : resume, thread, 0,
                   signal == kCallStop || event != 0 ? 0 : signal);
   }
 }
@@ -350,7 +352,6 @@ bool is_hidden_from(pid_t thread, const runner::Isolation& isolation, std::files
   return path.is_absolute() && runner::is_hidden(isolation, path);
 }
 
-// Call this at the exit too, since a container's filter gives a skipped call an error of its own.
 void refuse_call(pid_t thread) {
   runner::Registers registers;
   try {
@@ -380,26 +381,20 @@ std::optional<int> trace_confined(pid_t child, const std::function<void()>& rele
                                   const runner::Isolation& isolation, std::string& shortage) {
   TracedProcesses processes(child);
   std::map<pid_t, int64_t> calls;  // the latest one of each thread
-  std::set<pid_t> refused;
   bool has_started = false;
   ThreadEvents events;
-  events.must_follow = true;
+  events.is_filtered = true;
   events.on_call = [&](pid_t thread, const SyscallInfo& info) {
-    if (info.stop == SyscallInfo::kEntry) {
+    if (info.stop != SyscallInfo::kExit) {
       calls[thread] = info.number;
       bool is_hidden = false;
       const FileObserver check = [&](const std::string& path, FileUse, const FileUser&) {
         is_hidden = is_hidden || is_hidden_from(thread, isolation, path);
       };
-      if (has_started && (!TracedCall(thread, info, processes, check).report() || is_hidden)) {
-        refused.insert(thread);
+      if (has_started && (!TracedCall(thread, info, processes, check).report() || is_hidden))
         refuse_call(thread);
-      }
       has_started |= info.number == SYS_execve;
-    } else if (refused.erase(thread) > 0) {
-      refuse_call(thread);
-    } else if (shortage.empty() && calls[thread] != SYS_rt_sigreturn &&  // it returns any register
-               is_shortage(calls[thread], info.number)) {
+    } else if (shortage.empty() && is_shortage(calls[thread], info.number)) {
       shortage = std::strerror(static_cast<int>(-info.number));
     }
     return true;
@@ -420,6 +415,25 @@ std::optional<int> trace_confined(pid_t child, const std::function<void()>& rele
 
 void make_children_traceable() { prctl(PR_SET_DUMPABLE, 1); }
 
+// Most calls of a Go build are among those that pass, which name no file and report no shortage.
+bool stop_at_calls() {
+  constexpr uint16_t kLoad = BPF_LD | BPF_W | BPF_ABS, kEquals = BPF_JMP | BPF_JEQ | BPF_K;
+  constexpr std::array kPassing{SYS_futex,     SYS_nanosleep,    SYS_sched_yield, SYS_epoll_pwait,
+                                SYS_epoll_ctl, SYS_rt_sigreturn, SYS_tgkill,      SYS_getpid,
+                                SYS_fcntl,     SYS_lseek,        SYS_close,       SYS_exit_group};
+  std::array<sock_filter, kPassing.size() + 5> code{
+      {{kLoad, 0, 0, offsetof(seccomp_data, arch)},
+       {kEquals, 0, kPassing.size() + 1, kOwnArchitecture},
+       {kLoad, 0, 0, offsetof(seccomp_data, nr)}}};
+  for (size_t i = 0; i < kPassing.size(); ++i)
+    code[3 + i] = {kEquals, uint8_t(kPassing.size() - i), 0, uint32_t(kPassing[i])};
+  code[code.size() - 2] = {BPF_RET | BPF_K, 0, 0, SECCOMP_RET_TRACE};
+  code.back() = {BPF_RET | BPF_K, 0, 0, SECCOMP_RET_ALLOW};
+  const sock_fprog filter{code.size(), code.data()};
+  return prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
+         prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) == 0;
+}
+
 }  // namespace ordain::clusters
 
 #else
@@ -431,7 +445,7 @@ std::optional<int> ordain::clusters::trace_files(pid_t /*child*/,
   return std::nullopt;
 }
 
-// The runner is unavailable here, so nothing calls these two.
+// The runner is unavailable here, so nothing calls these.
 std::optional<int> ordain::clusters::trace_confined(pid_t /*child*/,
                                                     const std::function<void()>& /*release*/,
                                                     const runner::Isolation& /*isolation*/,
@@ -440,5 +454,6 @@ std::optional<int> ordain::clusters::trace_confined(pid_t /*child*/,
 }
 
 void ordain::clusters::make_children_traceable() {}
+bool ordain::clusters::stop_at_calls() { return false; }
 
 #endif

@@ -44,7 +44,8 @@ std::optional<int> trace_files(pid_t child, const std::function<void()>& release
                                const FileObserver& observer);
 
 // Like trace_files(), but a call fails if it names a hidden file or could not be followed, and no
-// process continues untraced. The child must become the isolation's user before its first execve.
+// process continues untraced. Before its first execve, the child must become the isolation's
+// user and call stop_at_calls().
 //
 // Sets `shortage` to the first failure that this machine has caused: a system call that lacked
 // memory, space or another resource, or a process that was killed.
@@ -53,5 +54,7 @@ std::optional<int> trace_confined(pid_t child, const std::function<void()>& rele
 
 // Call this before the fork. After runner::run_as(), attaching would need CAP_SYS_PTRACE.
 void make_children_traceable();
+// Does not allocate, and returns false on failure. Without a tracer, the calls fail from then on.
+bool stop_at_calls();
 
 }  // namespace ordain::clusters

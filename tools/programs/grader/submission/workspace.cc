@@ -184,7 +184,8 @@ int Workspace::start(std::vector<std::string> command, const std::string& input,
          (setgroups(0, nullptr) == 0 && setgid(user_->gid) == 0 && setuid(user_->uid) == 0))) {
       platform::exit_with_parent();
       limit_tool();
-      execve(words.front(), words.data(), environment.data());
+      if (gate == nullptr || clusters::stop_at_calls())
+        execve(words.front(), words.data(), environment.data());
     }
     _exit(kToolNotStarted);
   }

@@ -53,7 +53,7 @@ class Workspace {
 
  private:
   void give_to_user(const std::string& path) const;
-  // The command begins once the caller has closed the pipe `gate`, if there is one.
+  // With a pipe `gate`, the command begins once the caller has closed it, and needs a tracer.
   int start(std::vector<std::string> command, const std::string& input, const int* gate) const;
   // Kills the child at the time limit, or when the grading stops.
   void wait_until(int child, const std::function<bool()>& has_ended) const;

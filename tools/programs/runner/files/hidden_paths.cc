@@ -1,5 +1,6 @@
 #include "tools/programs/runner/files/hidden_paths.h"
 
+#include <algorithm>
 #include <filesystem>
 
 #include "tools/programs/runner/os.h"
@@ -16,14 +17,27 @@ std::filesystem::path without_links(const std::filesystem::path& path) {
   return out.has_filename() ? out : out.parent_path();
 }
 
-// Visits each existing prefix of an absolute path, from the root down.
+// Visits the canonical path of each entry that the kernel meets on an absolute path, with links.
 template <class Visitor>
-void for_each_prefix(const std::filesystem::path& path, const Visitor& visit) {
-  std::filesystem::path prefix;
-  for (const std::filesystem::path& name : path) {
+void for_each_step(const std::filesystem::path& path, const Visitor& visit) {
+  std::vector<std::filesystem::path> names(path.begin(), path.end());
+  std::string folder;
+  size_t links_left = 40;  // as in Linux
+  for (size_t i = 0; i < names.size(); ++i) {
+    const std::string name = names[i], entry = folder + "/" + name;
+    if (name == "/") folder.clear();
+    if (name == "..") folder.resize(folder.empty() ? 0 : folder.rfind('/'));
+    if (name.empty() || name == "/" || name == "." || name == "..") continue;
     struct stat status {};
-    if (lstat((prefix /= name).c_str(), &status) != 0) return;
-    visit(prefix.string(), status);
+    if (lstat(entry.c_str(), &status) != 0) return;
+    visit(entry, status);
+    if (S_ISLNK(status.st_mode)) {
+      if (links_left-- == 0) return;
+      const std::filesystem::path target = link_target(entry);
+      names.insert(names.begin() + std::ptrdiff_t(i + 1), target.begin(), target.end());
+    } else {
+      folder = entry;
+    }
   }
 }
 
@@ -37,15 +51,15 @@ HiddenPaths::HiddenPaths(const std::vector<std::string>& hidden,
   struct stat status {};
   for (const std::string& path : visible) {
     if (stat(path.c_str(), &status) == 0) visible_.emplace(status.st_dev, status.st_ino);
-    for_each_prefix(std::filesystem::absolute(path), add_above);
-    for_each_prefix(without_links(path), add_above);
+    for_each_step(std::filesystem::absolute(path), add_above);
   }
   for (const std::string& path : hidden) {
     if (path.empty()) continue;
     const std::string target = without_links(path).string();
+    const bool exists = lstat(target.c_str(), &status) == 0;
+    if (exists && visible_.contains({status.st_dev, status.st_ino})) continue;
     hidden_names_.insert(target);
-    if (target == "/") continue;  // its tree is too large to list
-    if (lstat(target.c_str(), &status) == 0) add_tree(target, status.st_dev);
+    if (exists && target != "/") add_tree(target, status.st_dev);  // the root's is too large
     if (lstat(path.c_str(), &status) == 0) hidden_.emplace(status.st_dev, status.st_ino);
   }
 }
@@ -68,8 +82,8 @@ bool HiddenPaths::is_covered(bool parent_is_hidden, const std::string& path,
 }
 
 HiddenPaths::Parent HiddenPaths::parent(const std::string& folder) const {
-  Parent out{without_links(folder + "/").string()};
-  for_each_prefix(out.path, [&](const std::string& prefix, const struct stat& status) {
+  Parent out{without_links(folder + "/").string(), hidden_names_.contains("/")};
+  for_each_step(out.path, [&](const std::string& prefix, const struct stat& status) {
     out.is_hidden = is_covered(out.is_hidden, prefix, status);
   });
   if (out.path == "/") out.path.clear();
@@ -84,14 +98,12 @@ bool HiddenPaths::hides(const Parent& folder, const std::string& name,
 
 bool HiddenPaths::hides_target(const std::string& path) const {
   bool found = false;
-  const auto check = [&](const std::string& prefix, const struct stat& status) {
-    const size_t slash = prefix.rfind('/');
-    const std::string name = prefix.substr(slash + 1);
-    if (name.empty() || name == "." || name == "..") return;
-    found = found || hides(parent(prefix.substr(0, slash)), name, status);
-  };
-  for_each_prefix(path, check);
-  for_each_prefix(without_links(path), check);
+  std::vector<Parent> folders{{"", hidden_names_.contains("/")}};
+  for_each_step(path, [&](const std::string& entry, const struct stat& status) {
+    folders.resize(std::ranges::count(entry, '/'));
+    found = found || hides(folders.back(), std::string(after_last_slash(entry)), status);
+    folders.push_back({entry, is_covered(folders.back().is_hidden, entry, status)});
+  });
   return found;
 }
 
