@@ -160,19 +160,26 @@ void Server::on_timer(Timer timer, uint64_t key, Ctx& ctx) {
   if (timer == Timer::final_reads) return job_.request_outputs(ctx.config(), ctx);
   if (timer != Timer::poll) return carry_out(host_.on_timer(key, ctx), ctx);
   if (key == kStableKey) return ctx.fact(ServerStable{});
-  if (key == kReadyLogKey) return warn_if_not_ready(ctx);
+  if (key == kReadyLogKey) return note_missing_ready_log(ctx);
   if (!probe_answer_) probe_port(ctx);
   if (!probe_answer_) return ctx.set_timer(Timer::poll, kRestartProbeInterval);
   ctx.fact(RestartProgress{});
 }
 
-void Server::warn_if_not_ready(Ctx& ctx) const {
-  if (has_logged_) return;
-  ctx.remark(Remark::warning,
-             "the server has not logged " +
-                 to_json(shortened(own_layout(ctx).shown_ready_log, 40)) + " in the " +
-                 format_duration(ctx.config().recovery) +
-                 R"( since its restart, and may hang; add a "port" to "ready" to check restarts)");
+void Server::note_missing_ready_log(const Ctx& ctx) {
+  const ServerLayout& layout = own_layout(ctx);
+  why_not_ready_ =
+      layout.host.name + " has not logged " + to_json(shortened(layout.shown_ready_log, 40)) +
+      " in the " + format_duration(ctx.config().recovery) +
+      R"( since its restart; if only a first start logs that, add a "port" to "ready")";
+}
+
+std::string Server::missing_check() const {
+  if (asks_for_leak_check_) {
+    return "a program has detect_leaks=1, but LeakSanitizer cannot run under Ordain; remove that "
+           "option, and check for leaks outside Ordain";
+  }
+  return has_logged_ ? "" : why_not_ready_;
 }
 
 void Server::on_kill(Ctx& ctx) {

@@ -48,7 +48,8 @@ class Server {
   void write_json(JsonWriter& out) const { host_.write_json(out, ready_ || host_.has_restarted()); }
   std::shared_ptr<const FileImage> program_folder() const { return host_.folder(); }
   const Interference& interference() const { return interference_; }
-  bool asks_for_leak_check() const { return asks_for_leak_check_; }
+  // Returns why a run cannot pass that ends with the server in this state, or "".
+  std::string missing_check() const;
   std::string lack_of_tests() const { return command_output_.lack_of_tests(); }
   bool has_usual_delays() const { return delays_ == ThreadDelays::usual; }
 
@@ -57,7 +58,7 @@ class Server {
   void step(ProgramInput input, Ctx& ctx);
   void carry_out(const ProgramOutput& output, Ctx& ctx);
   void read_log(const ProgramOutput& output, Ctx& ctx);
-  void warn_if_not_ready(Ctx& ctx) const;
+  void note_missing_ready_log(const Ctx& ctx);
   void handle_exit(const ProgramOutput& output, Ctx& ctx);
   bool survives_known_crash(const ProgramOutput& output, Ctx& ctx);
   bool restarts_after_early_start(const ProgramOutput& output, Ctx& ctx);
@@ -89,6 +90,7 @@ class Server {
   bool ready_ = false;
   LocalTime started_at_{}, ready_at_{};
   bool has_logged_ = false;             // the text that shows readiness
+  std::string why_not_ready_;           // after a restart; it holds until `has_logged_`
   std::optional<Packet> probe_answer_;  // the port has accepted the probe's connection
 };
 

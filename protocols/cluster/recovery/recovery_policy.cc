@@ -223,14 +223,14 @@ const Server* command_node(const World& world) {
   return servers != nullptr ? &servers->node(world.slot(kCommandNode)) : nullptr;
 }
 
-bool asks_for_leak_check(const World& world) {
-  for (NodeId node(0); node.value < world.size(); ++node.value) {
+std::string missing_check_of_servers(const World& world) {
+  std::string out;
+  for (NodeId node(0); node.value < world.size() && out.empty(); ++node.value) {
     const auto* servers = dynamic_cast<const TypedNodes<Server>*>(&world.table(node));
-    if (servers != nullptr && world.is_up(node) &&
-        servers->node(world.slot(node)).asks_for_leak_check())
-      return true;
+    if (servers != nullptr && world.is_up(node))
+      out = servers->node(world.slot(node)).missing_check();
   }
-  return false;
+  return out;
 }
 
 bool has_only_failed_exit(const Report& report) {
@@ -423,10 +423,9 @@ void RecoveryPolicy::judge_interference(const PolicyContext& run) const {
 // Follows the other properties' last checks, because a wrong result is the better evidence.
 void RecoveryPolicy::judge_recovery(const PolicyContext& run) {
   Report& report = run.monitor.report();
-  if (report.violations().empty() && asks_for_leak_check(run.world)) {
-    report.undecided("",
-                     "a program has detect_leaks=1, but LeakSanitizer cannot run under Ordain; "
-                     "remove that option, and check for leaks outside Ordain");
+  if (const std::string why = missing_check_of_servers(run.world);
+      !why.empty() && report.violations().empty()) {
+    report.undecided("", why);
   }
   if (const auto judges = judges_of_job(run.monitor); !judges.empty()) {
     if (report.violations().size() == 1 && judges.contains(report.violations()[0].property))

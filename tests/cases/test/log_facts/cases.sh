@@ -29,12 +29,12 @@ case_unfinished_assertion() {
   says 'never finished the assertion'
 }
 
-# The report names restarts and upgrades that prove nothing.
+# Restarts and upgrades that prove nothing are no pass.
 case_nothing_tested() {
   echo '[[ -e old ]] || echo ready; : >old; read' >server.sh
   edit 'db["ready"] = {"log": "ready"}; db["versions"] = {"new": "bash"}'
   edit 'c["facts"] = {"up": "ready", "vote": "votes"}; c["invariants"] = {"i": {"fact": "up", "forbids": {"fact": "vote"}}}'
-  cluster_test 0 --set '/faults=[{"at": "1s", "terminate": "db1", "for": "1s"}]'
+  cluster_test 4 --set '/faults=[{"at": "1s", "terminate": "db1", "for": "1s"}]'
   says 'has not logged "ready"'
   cluster_test 4 --nemesis upgrade=initial
   says 'changed nothing'
