@@ -639,9 +639,12 @@ class GoTests(Project):
         for words, text in (("-run TestElecton", 'selects no test; did you mean "TestElection"'),
                             ("-run Election/early", "selects no test"),
                             ("-run '('", "selects no test"),
+                            ("-run '^$' -bench Nothing", "-bench selects no benchmark"),
                             ("-run", "-run has no value"),
                             ("-json", "-json cannot work")):
             self.assertIn(text, flat(self.ordain(f"test -- go test {words}", 2)))
+        self.write("raft_test.go", GO_TESTS + "func BenchmarkVote(*testing.B) {}\n")
+        self.ordain("test -- go test -run '^$' -bench Vote -benchtime 1x")
         self.write("raft_test.go", GO_TESTS.replace("time.Hour", "hour"))
         self.assertIn("undefined: hour", self.ordain("test -- go test", 2))
         (self.folder / "raft_test.go").unlink()

@@ -122,6 +122,8 @@ std::vector<std::string> names_of_go_tests(const std::string& listing) {
   return out;
 }
 
+bool is_bench_flag(const std::string& word) { return word.starts_with("-test.bench="); }
+
 }  // namespace
 
 std::optional<GoTest> GoTest::of(const ClusterFile& file) {
@@ -325,6 +327,7 @@ bool GoTest::may_select_test(const Binary& binary, ClusterFile file, const JobRu
                              Words& all_tests) const {
   const auto output_with = [&](Words flags) {
     flags.insert(flags.end(), arguments_.begin(), arguments_.end());
+    std::erase_if(flags, is_bench_flag);  // it would silence the warning
     set_command(file, {binary}, flags);
     return run(file, "");
   };
@@ -362,6 +365,19 @@ GoTest::Words GoTest::arguments_that_show_skips(const std::vector<Binary>& binar
 
 void GoTest::replace_command(ClusterFile& file, const JobRunner& run) const {
   const std::vector<Binary> binaries = built_binaries(file);
+  const bool has_bench_flag = std::ranges::any_of(arguments_, is_bench_flag);
+  const auto may_run_benchmark = [&](const Binary& binary) {
+    constexpr std::string_view kHeading = "goos: ";  // Go prints it before the first benchmark
+    ClusterFile trial = file;
+    set_command(trial, {binary}, arguments_);
+    const std::string output = run(trial, kHeading).value_or("");
+    return output.find(kHeading) != output.npos || output.find("PASS\n") == output.npos;
+  };
+  if (!needs_tests_ && has_bench_flag && std::ranges::none_of(binaries, may_run_benchmark)) {
+    GoTest without_benchmarks = *this;
+    without_benchmarks.needs_tests_ = true;
+    return without_benchmarks.replace_command(file, run);
+  }
   Words all_tests;
   for (const Binary& binary : binaries) {
     if (!needs_tests_ || may_select_test(binary, file, run, all_tests))
@@ -376,7 +392,8 @@ void GoTest::replace_command(ClusterFile& file, const JobRunner& run) const {
   if (advice.empty() && !all_tests.empty())
     advice = "the tests are " + shortened(join(all_tests, ", "), 400);
   refuse_go_test(file,
-                 "the pattern " + to_json(shortened(pattern_, 100)) + " of -run selects no test",
+                 "the pattern " + to_json(shortened(pattern_, 100)) + " of -run selects no test" +
+                     (has_bench_flag ? ", and -bench selects no benchmark" : ""),
                  advice);
 }
 
