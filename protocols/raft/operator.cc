@@ -7,7 +7,6 @@
 #include "protocols/raft/actions.h"
 #include "protocols/raft/facts.h"
 #include "sim/base/quirks/simulator.h"
-#include "sim/scenario/protocol.h"
 
 namespace ordain::raft {
 namespace {
@@ -45,23 +44,20 @@ const char* why_idle(AdminOutcome outcome) {
 
 }  // namespace
 
-std::vector<ScriptedStep> judge_admin_steps(const std::vector<AdminStep>& steps,
-                                            const std::vector<FactEvent>& facts) {
+std::vector<std::string> why_steps_were_idle(const std::vector<AdminStep>& steps,
+                                             const std::vector<FactEvent>& facts) {
   if (steps.empty() || steps.front().in_story) return {};
   const std::map<uint64_t, AdminOutcome> outcomes = admin_outcomes(facts);
   auto request = outcomes.begin();
-  std::vector<ScriptedStep> out;
+  std::vector<std::string> out;
   std::set<AdminCommand> random;  // that steps without servers have asked for
-  Time earliest;
   for (const AdminStep& step : steps) {
     AdminOutcome best = AdminOutcome::not_asked;
     for (uint32_t n = 0; request != outcomes.end() && (step.times == 0 || n < step.times); ++n)
       best = std::max(best, (request++)->second);
     if (step.servers.empty() && best >= AdminOutcome::already_so) random.insert(step.command);
     if (step.servers.empty() && random.contains(step.command)) best = AdminOutcome::tested;
-    earliest = earliest + step.after_low;
-    out.push_back({"/admin/" + std::to_string(out.size()),
-                   std::string(enum_name(step.command)) + " step", earliest, why_idle(best)});
+    out.emplace_back(why_idle(best));
   }
   return out;
 }

@@ -18,10 +18,6 @@
 #include "sim/core/action_call.h"
 #include "sim/core/context.h"
 
-namespace ordain {
-struct ScriptedStep;
-}
-
 namespace ordain::raft {
 
 BOOST_DEFINE_FIXED_ENUM_CLASS(OperatorTimer, uint8_t, wait, retry)
@@ -95,10 +91,12 @@ struct Operator {
   void end(size_t place, bool done, Ctx& ctx);
 };
 
+// Returns the reason for each step, or "" if it has acted.
+//
 // A step has acted even if the leader refuses it, since that may be what the scenario tests, or if
 // the target of a transfer leads already, which is chance. Steps without servers make up a random
 // schedule that may outlast the run, so one of each command is enough.
-std::vector<ScriptedStep> judge_admin_steps(const std::vector<AdminStep>& steps,
-                                            const std::vector<FactEvent>& facts);
+std::vector<std::string> why_steps_were_idle(const std::vector<AdminStep>& steps,
+                                             const std::vector<FactEvent>& facts);
 
 }  // namespace ordain::raft

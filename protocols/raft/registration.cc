@@ -181,6 +181,20 @@ std::shared_ptr<const AnyTable> config_table() {
 
 const Config& config_of(const ClusterPlan& plan) { return plan.config_as<Config>(); }
 
+std::vector<ScriptedStep> scripted_admin_steps(const ClusterPlan& plan,
+                                               const std::vector<FactEvent>& facts) {
+  const std::vector<AdminStep>& steps = config_of(plan).admin;
+  std::vector<ScriptedStep> out;
+  Time earliest;
+  for (std::string& why_idle : why_steps_were_idle(steps, facts)) {
+    const AdminStep& step = steps[out.size()];
+    earliest = earliest + step.after_low;
+    out.push_back({"/admin/" + std::to_string(out.size()),
+                   std::string(enum_name(step.command)) + " step", earliest, std::move(why_idle)});
+  }
+  return out;
+}
+
 void check_admin(const ClusterPlan& plan, std::vector<Problem>& problems) {
   const Config& config = config_of(plan);
   if (!config.admin.empty() && config.admin.back().in_story) {
@@ -410,9 +424,7 @@ void register_protocol(Registry& registry) {
   raft.check_config = check_config;
   raft.scripted_steps = {
       fact_types<AdminAsked, AdminEnded, AdminResumed, Elected, ConfigAppended>(),
-      [](const ClusterPlan& plan, const std::vector<FactEvent>& facts) {
-        return judge_admin_steps(config_of(plan).admin, facts);
-      }};
+      scripted_admin_steps};
   raft.leading_roles = {"leader"};
   raft.tell = tell;
   raft.state_layouts = {server_layout()};
