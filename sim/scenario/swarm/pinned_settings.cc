@@ -10,13 +10,13 @@ namespace ordain {
 namespace {
 
 // Returns nothing for the other parts of a delay's distribution, such as its ratio or its weights.
-std::optional<double> link_amount(const Value& value, const std::string& key) {
+std::optional<int64_t> link_amount(const Value& value, const std::string& key) {
   if (key == "loss") {
     const std::optional<Ratio> loss = parse_ratio(value.text);
-    return loss ? std::optional(static_cast<double>(loss->num) / loss->den) : std::nullopt;
+    return loss ? std::optional((int64_t{loss->num} << 31) / loss->den) : std::nullopt;
   }
   const std::optional<Duration> delay = parse_duration(value.text);
-  return delay ? std::optional(static_cast<double>(delay->ns)) : std::nullopt;
+  return delay ? std::optional(delay->ns) : std::nullopt;
 }
 
 // Adds the amounts of each `key` in the value.
