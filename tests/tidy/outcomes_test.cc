@@ -35,6 +35,7 @@ const std::vector<std::string> kAllowedPhrases{
 // The files that search a sentence for one computed text, and why.
 const std::map<std::string, std::string> kAllowedSearches{
     {"sim/program/host.cc", "the reason quotes the output of a tested program"},
+    {"tools/cli/whole/harness/lone_command_report.cc", "it quotes a tested command's output"},
     {"sim/scenario/reference.cc", "the text comes from the function that wrote the words"}};
 
 std::string_view name_at(std::string_view code, size_t at) {
