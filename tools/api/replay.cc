@@ -76,8 +76,13 @@ bool needs_worker(const Scenario& repro) { return is_lost(read_repro(repro)); }
 
 ReplayOutcome replay(const Registry& registry, const Scenario& repro,
                      const ReplayOptions& options) {
-  const PreparedRun prepared = prepare(registry, repro);
+  PreparedRun prepared = prepare(registry, repro);
   const Repro saved = read_repro(prepared.scenario);
+  // Engine 0.14 allowed a call 75 s instead of 5, and a slow one must not hide the saved failure.
+  constexpr int64_t kOlderPatience = 15;
+  Duration& handler_time = prepared.spec.limits.handler_time;
+  if (saved.engine != kEngineVersion && !is_lost(saved) && repro.limits.handler_time.ns == 0)
+    handler_time = handler_time * kOlderPatience;
   if (saved.property == kNoHang && !is_lost(saved)) platform::expect_handler_crashes();
   const std::string processor = other_processor(registry, prepared.scenario);
   ProgramLauncher* launcher = launcher_of(registry, prepared.scenario.protocol);

@@ -18,7 +18,7 @@ BOOST_DEFINE_ENUM_CLASS(Does, nothing, fail, crash, crash_in_property, crash_in_
                         crash_in_configuration, crash_when_shrunk, crash_once, crash_in_assumption,
                         abort_from_outside, exit_77, exit_121, interrupt, interrupt_group,
                         interrupt_twice, work_in_handler, work_in_property, hang_when_shrunk,
-                        terminate, terminate_when_shrunk)
+                        terminate, terminate_when_shrunk, fail_slowly)
 BOOST_DEFINE_ENUM_CLASS(BeatTimer, tick)
 
 struct Settings {
@@ -36,6 +36,7 @@ struct Heard {
 BOOST_DESCRIBE_STRUCT(Heard, (), (number, does, servers))
 
 pid_t program_process = 0;
+Duration default_handler_time = kHandlerTime;
 int open_log = -1, open_input = -1;
 void crash() { std::raise(SIGSEGV); }
 
@@ -50,6 +51,7 @@ void compute_for(Duration time) {
 void take_time(Does does, uint32_t servers) {
   const bool is_shrunk = servers < 3;
   if (does == Does::work_in_handler) compute_for(milliseconds(400));
+  if (does == Does::fail_slowly) compute_for(milliseconds(120));
   if (does == Does::hang_when_shrunk && is_shrunk) compute_for(seconds(20));
   if (does != Does::terminate && !(does == Does::terminate_when_shrunk && is_shrunk)) return;
   kill(program_process, SIGTERM);
@@ -107,7 +109,8 @@ struct FewBeats : Hears<FewBeats, Heard> {
     if (heard.does == Does::crash_in_property) crash();
     if (heard.does == Does::work_in_property) compute_for(milliseconds(400));
     if (heard.does == Does::fail || heard.does == Does::crash_when_shrunk ||
-        heard.does == Does::hang_when_shrunk || heard.does == Does::terminate_when_shrunk)
+        heard.does == Does::hang_when_shrunk || heard.does == Does::terminate_when_shrunk ||
+        heard.does == Does::fail_slowly)
       report.violated(name(), "a third beat", at);
   }
 };
@@ -115,6 +118,7 @@ struct FewBeats : Hears<FewBeats, Heard> {
 void register_drums(Registry& registry) {
   Protocol drums = make_protocol<Drummer>(
       "drums", "Beats.", Table<Settings>("drums").field("does", &Settings::does, "the mistake"));
+  drums.handler_time = default_handler_time;
   add_property<FewBeats>(drums);
   add_invariant(drums, {"intact", "nothing is broken"}, [](const NodeStates& nodes) {
     for (const auto& [id, drummer] : nodes.running<Drummer>()) {
@@ -352,6 +356,18 @@ TEST_F(Supervision, OnlyAHandlerHasALimitAndItCanBeRaised) {
   output(run + "1s", 0);
   drums("work_in_property");
   output(run + "40ms", 0);
+}
+
+TEST_F(Supervision, ASlowHandlerHidesNoFailureOfAnOlderEngine) {
+  before_each_command([] { supervised::default_handler_time = milliseconds(40); });
+  drums("fail_slowly");
+  expect_says("run s.json", 1, "no_hang");
+  output("run s.json --set /limits/handler_time=1m --save-repro old.json", 1);
+  Value repro = saved("old.json");
+  repro.erase("limits");
+  repro.find("repro")->set("engine", Value::string("0.14"));
+  write_file("old.json", write_value(repro));
+  expect_says("replay old.json", 0, "few_beats");
 }
 
 TEST_F(Supervision, TheShrinkerRejectsACandidateThatHangs) {
