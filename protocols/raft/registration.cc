@@ -181,8 +181,8 @@ std::shared_ptr<const AnyTable> config_table() {
 
 const Config& config_of(const ClusterPlan& plan) { return plan.config_as<Config>(); }
 
-std::vector<ScriptedStep> scripted_admin_steps(const ClusterPlan& plan,
-                                               const std::vector<FactEvent>& facts) {
+std::vector<ScriptedStep> scripted_steps(const ClusterPlan& plan,
+                                         const std::vector<FactEvent>& facts) {
   const std::vector<AdminStep>& steps = config_of(plan).admin;
   std::vector<ScriptedStep> out;
   Time earliest;
@@ -192,6 +192,9 @@ std::vector<ScriptedStep> scripted_admin_steps(const ClusterPlan& plan,
     out.push_back({"/admin/" + std::to_string(out.size()),
                    std::string(enum_name(step.command)) + " step", earliest, std::move(why_idle)});
   }
+  const std::vector<ScriptedRequest>& requests = config_of(plan).requests;
+  for (size_t i = 0; i < requests.size(); ++i)  // each is sent when its time comes
+    out.push_back({"/requests/" + std::to_string(i), "request", Time{} + requests[i].at, ""});
   return out;
 }
 
@@ -423,8 +426,7 @@ void register_protocol(Registry& registry) {
   };
   raft.check_config = check_config;
   raft.scripted_steps = {
-      fact_types<AdminAsked, AdminEnded, AdminResumed, Elected, ConfigAppended>(),
-      scripted_admin_steps};
+      fact_types<AdminAsked, AdminEnded, AdminResumed, Elected, ConfigAppended>(), scripted_steps};
   raft.leading_roles = {"leader"};
   raft.tell = tell;
   raft.state_layouts = {server_layout()};

@@ -259,6 +259,14 @@ void add_fact_checks(Protocol& multi) {
       .despite_disk_loss();
 }
 
+// Only their times are judged.
+std::vector<ScriptedStep> scripted_changes(const ClusterPlan& plan, const std::vector<FactEvent>&) {
+  std::vector<ScriptedStep> out;
+  for (const Change& change : config_of(plan).reconfigure)
+    out.push_back({"/reconfigure/" + std::to_string(out.size()), "change", Time{} + change.at, ""});
+  return out;
+}
+
 }  // namespace
 
 void register_protocol(Registry& registry) {
@@ -301,6 +309,7 @@ void register_protocol(Registry& registry) {
   multi.build = build;
   multi.key_facts = fact_types<Chosen, Elected, Reconfigured, DiskLost, Preempted>();
   multi.check_config = check_config;
+  multi.scripted_steps.judge = scripted_changes;
   multi.leading_roles = {"leader"};
   multi.tell = tell;
   multi.explain = explain;

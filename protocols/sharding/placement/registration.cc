@@ -116,6 +116,17 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   return out;
 }
 
+// Only their times are judged.
+std::vector<ScriptedStep> scripted_changes(const ClusterPlan& plan, const std::vector<FactEvent>&) {
+  std::vector<ScriptedStep> out;
+  Time earliest;
+  for (const sharding::RingChange& change : plan.config_as<Config>().changes) {
+    earliest = earliest + change.after_low;
+    out.push_back({"/changes/" + std::to_string(out.size()), "change", earliest, ""});
+  }
+  return out;
+}
+
 }  // namespace
 
 void register_protocol(Registry& registry) {
@@ -136,6 +147,7 @@ void register_protocol(Registry& registry) {
   out.min_servers = kFewest;
   out.build = build;
   out.check_config = check_config;
+  out.scripted_steps.judge = scripted_changes;
   out.demands = demands;
   out.tell = tell;
   out.summary = make_method_table;

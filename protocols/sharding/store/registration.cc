@@ -182,6 +182,17 @@ void add_fact_checks(Protocol& protocol) {
   commit::add_incarnation_check(protocol);
 }
 
+// Only their times are judged.
+std::vector<ScriptedStep> scripted_changes(const ClusterPlan& plan, const std::vector<FactEvent>&) {
+  std::vector<ScriptedStep> out;
+  Time earliest;
+  for (const ChangeStep& change : plan.config_as<Config>().changes) {
+    earliest = earliest + change.after_low;
+    out.push_back({"/changes/" + std::to_string(out.size()), "change", earliest, ""});
+  }
+  return out;
+}
+
 }  // namespace
 
 void register_protocol(Registry& registry) {
@@ -227,6 +238,7 @@ void register_protocol(Registry& registry) {
     return server->open ? "moving a shard" : "shard server";
   };
   out.check_config = check_config;
+  out.scripted_steps.judge = scripted_changes;
   out.leading_roles = {"controller"};
   out.tell = tell;
   out.explain = explain;

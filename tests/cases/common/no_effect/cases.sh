@@ -116,6 +116,23 @@ case_idle_admin_step() {
   exits 0 "$ORDAIN" run s.json --seed 1 --faults auto
 }
 
+# No schedule in a protocol's configuration may have a step after the end.
+case_late_step_of_schedule() {
+  while read -r protocol key step; do
+    for pair in 500ms:0 2s:2; do
+      echo '{"protocol": "'"$protocol"'", "nodes": 4, "duration": "1s",
+        "config": {"'"$key"'": ['"${step/TIME/${pair%:*}}"']}}' >s.json
+      exits "${pair#*:}" "$ORDAIN" validate s.json
+    done
+  done <<'END'
+raft requests {"at": "TIME", "to": "n1", "value": 1}
+multi_paxos reconfigure {"at": "TIME", "members": ["n1", "n2"]}
+ring_store changes {"after": "TIME", "leave": "n2"}
+placement changes {"after": "TIME", "leave": "n2"}
+sharded_store changes {"after": "TIME"}
+END
+}
+
 # What an option writes must act, although a saved run's own faults need not.
 case_option_of_saved_run() {
   scenario '"faults": [{"at": "500ms", "crash": "n1", "for": "10ms"}, {"at": "700ms", "restart": "n2"}]'
