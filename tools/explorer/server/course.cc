@@ -8,6 +8,7 @@
 #include "sim/base/json_writer.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/explorer/lesson/lesson.h"
+#include "tools/files/file_kinds.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/read_file.h"
 
@@ -54,24 +55,29 @@ std::string link_target(const std::string& path) {
   return out;
 }
 
-// Finds the scenarios that only hidden tests use, in the lab.json of any folder above them.
+// Finds the scenarios that only hidden tests use, in the lab.json of any folder above them. A repro
+// in such a folder counts too, because `grade --reveal` saves those of hidden tests and seeds.
 class HiddenScenarios {
  public:
   bool contains(const std::filesystem::path& file) {
     const std::filesystem::path real = resolved_path(file);
+    bool is_in_lab = false;
     for (std::filesystem::path folder = real; folder.has_filename();) {
       folder = folder.parent_path();
-      if (folders_.insert(folder).second) add_lab(folder / "lab.json");
+      const auto [known, is_new] = is_lab_.try_emplace(folder);
+      if (is_new) known->second = add_lab(folder / "lab.json");
+      is_in_lab = is_in_lab || known->second;
     }
-    return hidden_.contains(real) && !visible_.contains(real);
+    if (visible_.contains(real)) return false;
+    return hidden_.contains(real) || (is_in_lab && peek_json(real).find("repro") != nullptr);
   }
 
  private:
-  void add_lab(const std::filesystem::path& file) {
-    if (std::error_code ignored; !std::filesystem::is_regular_file(file, ignored)) return;
+  bool add_lab(const std::filesystem::path& file) {
+    if (std::error_code ignored; !std::filesystem::is_regular_file(file, ignored)) return false;
     const Value lab = read_json(read_text_file(file, kMaxFileBytes), file);
     const Value* tests = lab.find("tests");
-    if (tests == nullptr) return;
+    if (tests == nullptr) return false;
     for (const Value& test : tests->items) {
       const Value* visibility = test.find("visibility");
       auto& list = visibility == nullptr || visibility->text == "visible" ? visible_ : hidden_;
@@ -80,9 +86,11 @@ class HiddenScenarios {
           list.insert(resolved_path(file.parent_path() / name->text));
       }
     }
+    return true;
   }
 
-  std::set<std::filesystem::path> folders_, hidden_, visible_;
+  std::map<std::filesystem::path, bool> is_lab_;
+  std::set<std::filesystem::path> hidden_, visible_;
 };
 
 }  // namespace

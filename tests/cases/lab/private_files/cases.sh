@@ -68,6 +68,7 @@ case_written_course() {
   mkdir lab/scenarios
   mv lab/{scenario,exam}.json lab/scenarios
   sed -i 's|"scenario": "|&scenarios/|' lab/lab.json
+  sed '1s/{/{"repro": {},/' lab/scenarios/exam.json >lab/scenarios/revealed.json
   export ORDAIN_PAGE=$PWD/page
   for folder in . lab lab/scenarios; do
     exits 0 "$ORDAIN" serve $folder --write ../site
