@@ -64,11 +64,11 @@ RunJob::RunJob(RunCommand& parsed, Printer& to)
     return;
   }
   bind();
+  catch_interrupts();  // loading a swarm already calls handlers
   scenarios.push_back({command.scenario, load(command.scenario, command.seed.text)});
   const bool is_many = command.has_many_seeds() || !command.sweep.empty() || output.format == "csv";
   if (is_many || !command.contenders.empty() || !is_seed_token(command.seed.text))
     scenarios.front().seeds.first = first_seed(command, loaded());
-  catch_interrupts();
   variants = parse_contenders(command.contenders);
   const bool shows_variant = variants.size() == 1 && !is_many && has_single_run_options(command);
   if (!variants.empty() && !shows_variant) {
@@ -94,6 +94,7 @@ void RunJob::load_several() {
   if (output.format == "csv") refuse("--format", "a CSV table");
   if (is_seed_token(command.seed.text)) refuse("--seed", "a seed token");
   bind();
+  catch_interrupts();
   command.paths.insert(command.paths.begin(), command.scenario.path);
   for (const std::string& path : command.paths) {
     const ScenarioOptions source{path, command.scenario.request, command.scenario.inputs};
@@ -101,7 +102,6 @@ void RunJob::load_several() {
     listed.seeds = seeds_from(first_seed(command, listed.scenario), command.series);
   }
   files.emplace("", command.junit);
-  catch_interrupts();
   work_ = run_several;
 }
 
