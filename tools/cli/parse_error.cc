@@ -18,6 +18,7 @@
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/subcommands.h"
 #include "tools/files/typed_command.h"
+#include "tools/files/variables.h"
 
 namespace ordain::cli {
 namespace {
@@ -135,7 +136,8 @@ std::string explain(const CLI::App& app, const CLI::ParseError& error,
       verb != nullptr ? command_of(verb->get_name()) + "--help" : command_of("") + "--help";
   if (const auto [problems, guide] = unknown_options(app, at, arguments); !problems.empty()) {
     if (const std::string program = program_without_dashes(at, arguments); !program.empty()) {
-      return Problem{"", "unexpected word " + to_json(shortened(program, 100)), "",
+      const std::string shown = without_values({program}).front();
+      return Problem{"", "unexpected word " + to_json(shortened(shown, 100)), "",
                      "put -- before a test command, or --bin before a Maelstrom node"}
           .text();
     }
@@ -143,14 +145,17 @@ std::string explain(const CLI::App& app, const CLI::ParseError& error,
   }
   if (dynamic_cast<const CLI::ExtrasError*>(&error) != nullptr && at.get_name() == "test" &&
       at.count("--bin") + at.count("--cluster") == 0) {
+    std::string message = error.what();
     for (const std::string& word : at.remaining()) {
+      if (const std::string shown = without_values({word}).front(); shown != word)
+        message = replace_all(message, word, shown);
       if (const std::string command = command_for_scenario(word); !command.empty()) {
         return Problem{"", "`test` takes a program, but " + word + " is a scenario", "",
                        "did you mean `" + command + "`?"}
             .text();
       }
     }
-    return Problem{"", error.what(), "", kHowToNameTestedProgram}.text();
+    return Problem{"", message, "", kHowToNameTestedProgram}.text();
   }
   if (const CLI::Option* last = awaits_value(at, arguments.back());
       last != nullptr && last->count() == 0) {

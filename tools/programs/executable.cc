@@ -9,6 +9,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "tools/files/variables.h"
 #include "tools/process/search_path.h"
 #include "tools/programs/runner/processor/description.h"
 
@@ -33,7 +34,7 @@ std::string absolute_path(const fs::path& path) {
 
 [[noreturn]] void refuse_program(const std::string& bin, const std::string& why,
                                  const std::string& suggestion) {
-  throw InputError("--bin " + bin, Problem{"", why, "", suggestion});
+  throw InputError("--bin " + without_values({bin}).front(), Problem{"", why, "", suggestion});
 }
 
 std::string similar_file(const fs::path& missing) {

@@ -51,7 +51,15 @@ case_command() {
   continues "--env ONE --arg 'TWO=\$TWO' --arg false"
 }
 
-# The same holds for --var, but a value that the file lists stays in the printed commands.
+# Nor does an error quote a value that is in the wrong place.
+case_misplaced() {
+  ordain 2 test ONE=canary1 true; says 'ONE='
+  ordain 2 test ONE=canary1 true -k slow
+  ordain 2 test -w echo --bin ONE=canary1 ./server.sh; says 'ONE='
+  python3 -S search.py out canary
+}
+
+# No value of --var is printed or saved, unless the cluster file lists it.
 case_cluster() {
   saves --cluster . --var token=canary1 --var mode=fast --set "$(restart db1)"
   says '--var token --var mode=fast'
