@@ -43,6 +43,11 @@ bool too_late(const FaultRule& rule, const Scenario& scenario) {
   return too_late(earliest(rule), scenario);
 }
 
+// An option that shortens a saved run must not take its faults away.
+bool is_cut_off(const FaultRule& rule, const Scenario& scenario) {
+  return too_late(rule, scenario) && is_demanded(scenario, "/duration");
+}
+
 bool names_a_call(const FaultRule& rule) {
   return rule.crash_point && (rule.crash_point->call || !rule.crash_point->file.empty());
 }
@@ -168,7 +173,9 @@ std::vector<uint32_t> written_rules(const Scenario& scenario) {
   std::vector<uint32_t> out;
   if (faults == nullptr || is_sampled_setting(scenario, "/faults")) return out;
   for (uint32_t i = 0; i < scenario.faults.size() && i < faults->items.size(); ++i) {
-    if (scenario.repro() != nullptr && !has_value_from_option(faults->items[i])) continue;
+    if (scenario.repro() != nullptr && !has_value_from_option(faults->items[i]) &&
+        !is_cut_off(scenario.faults[i], scenario))
+      continue;
     if (!scenario.requested.has_generated_rules || faults->items[i].place.line == 0)
       out.push_back(i);
   }
@@ -297,7 +304,8 @@ void note_impossible_faults(const Scenario& scenario, Reading& reading) {
   for (const uint32_t i : written_rules(scenario)) {
     const At list{*scenario.tree.find("faults"), nullptr, "/faults"};
     const FaultRule& rule = scenario.faults[i];
-    if (may_find_nothing(rule.action) || !is_demanded(scenario, list.element(i).pointer()))
+    if (may_find_nothing(rule.action) ||
+        !(is_cut_off(rule, scenario) || is_demanded(scenario, list.element(i).pointer())))
       continue;
     if (too_late(rule, scenario) && !may_vary(scenario, "/duration")) {
       reading.problem(

@@ -139,6 +139,7 @@ case_option_of_saved_run() {
   exits 4 "$ORDAIN" run s.json --seed 1 --save-repro saved.json
   exits 0 "$ORDAIN" fuzz saved.json --runs 2 --jobs 1 --set /faults/0/at=600ms
   exits 2 "$ORDAIN" fuzz saved.json --runs 2 --jobs 1 --set /faults/0/at=50s
+  exits 2 "$ORDAIN" fuzz saved.json --runs 2 --jobs 1 --duration 400ms
   idle='{"at": "800ms", "restart": "n3"}'
   exits 4 "$ORDAIN" fuzz saved.json --runs 2 --jobs 1 --set "/faults/-=$idle"
   says '(restart) had no effect'
