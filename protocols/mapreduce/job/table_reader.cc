@@ -299,6 +299,15 @@ class TableReader {
     }
     if (out.empty() || !format_.total.value_or(!reads_doubtful_)) return out;
     totals.merge(find_totals(out, is_marked, separator_ == ';'));
+    const size_t last = origin_.lines.size() - 1;
+    // Chance may explain such a row, so `total` is no reason to leave it out.
+    for (const size_t place : totals) {
+      if (is_marked[place] || place == 0 || place == last) continue;
+      refuse(origin_.lines[place], "total", "this row may be a total or mean of other rows",
+             R"(label each such row "Total" and set "total" to true, or set it to false if all )"
+             "rows are data; check " +
+                 lines_text(totals));
+    }
     if (!format_.total) {
       if (totals.empty()) return out;
       refuse(origin_.lines[*totals.begin()], "total",
@@ -306,7 +315,6 @@ class TableReader {
              "set \"total\" to true to leave out " + lines_text(totals) +
                  ", or to false if all rows are data");
     }
-    const size_t last = origin_.lines.size() - 1;
     if (totals.empty()) totals.insert(last);
     if (*totals.begin() != last) origin_.totals = lines_text(totals);
     return without_records(out, totals);

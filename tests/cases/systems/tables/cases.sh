@@ -169,6 +169,8 @@ case_row_of_totals() {
 case_subtotals_and_means() {
   table 2 'name,amount\na,1\nb,2\nc,3\nNorth,6\nd,4\ne,5\nSouth,9\nAll,15\n'
   says '/total.*line 5'; says 'lines 5, 8, 9'
+  job 2 t.csv --set /config/total=true; says 'label each such row'
+  sed -i -E 's/^(North|South)/Total &/' t.csv
   job 0 t.csv --set /config/total=true; gives 'a 1/b 2/c 3/d 4/e 5'; says 'lines 5, 8, 9'
   table 2 'name,amount\nNorth,412\na,145\nb,267\nSouth,80\nc,33\nd,47\n'; says 'lines 2, 5'
   table 2 'name,amount\na,10\nb,20\nc,30\nSpring,60\nd,40\ne,50\n'; says '/total.*line 5'
