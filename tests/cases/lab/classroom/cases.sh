@@ -360,7 +360,7 @@ case_unearned_zero() { # slow
   cp lab/node.py class/a
   cp lab/node.py class/b
   cp "$SCENARIOS/../tests/labs/at-most-once/python/node.py" class/b/node-1.py
-  exits 4 "$ORDAIN" grade lab --class class --test 1 --no-shrink
+  ORDAIN_COURSE_SECRET=course exits 4 "$ORDAIN" grade lab --class class --test 1 --no-shrink
   column score '|4'; says 'unchanged skeleton'
 }
 
