@@ -95,6 +95,10 @@ class HiddenScenarios {
 
 }  // namespace
 
+bool is_of_hidden_test(const std::filesystem::path& file) {
+  return HiddenScenarios().contains(file);
+}
+
 Course read_course(Shelf& shelf) {
   Course out;
   HiddenScenarios hidden;

@@ -1,6 +1,7 @@
 // A course: the scenarios, lessons and documents of a folder, read into memory to be published.
 #pragma once
 
+#include <filesystem>
 #include <map>
 #include <string>
 #include <string_view>
@@ -14,7 +15,8 @@ struct Course {
   std::map<std::string, std::string> files;  // the text for each path
 };
 
-// Omits the scenarios of hidden tests. Throws InputError for a lab.json that cannot be read.
+// Both throw InputError for a lab.json that cannot be read. A course omits such files.
+bool is_of_hidden_test(const std::filesystem::path& file);
 Course read_course(Shelf& shelf);
 
 // Adds each lesson that lessons/README.md omits to that list, which the home page shows. A static

@@ -114,8 +114,11 @@ Reply Site::start(const Request& request) {
 
 Reply Site::read(const std::string& path, const Request& request) {
   std::optional<std::string> text;
+  const auto is_shown = [&](const std::string& file) {
+    return guard_.is_owner(request) || !is_of_hidden_test(shelf_.folder().root() / file);
+  };
   if (path == "scenarios/index.json") {
-    text = shelf_.index();
+    text = shelf_.index(is_shown);
   } else if (path == "folder.json") {
     if (!guard_.is_owner(request)) return owner_only("see the folder's path");
     text = is_bundled_ ? "null" : folder_json(shelf_.folder().root());
@@ -137,7 +140,9 @@ Reply Site::read(const std::string& path, const Request& request) {
       text = saved_->read(file);
     }
   } else if (path.starts_with(kScenarios)) {
-    text = shelf_.read(path.substr(kScenarios.size()));
+    const std::string file = path.substr(kScenarios.size());
+    text = shelf_.read(file);
+    if (text && !is_shown(file)) text.reset();
   } else {
     text = page_.read(path);
   }

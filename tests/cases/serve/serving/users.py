@@ -81,3 +81,13 @@ with serve("project") as server:
         version["Authorization"] = "Bearer " + server.token
     assert server.ask("PUT", path, version, user=NOBODY if is_root else os.geteuid()).status == 204
     assert Path("project/scenarios/a.json").read_text() == EDITED
+
+Path("project/lab.json").write_text(
+    '{"tests": [{"scenario": "scenarios/exam.json", "visibility": "hidden"}]}')
+Path("project/scenarios/exam.json").write_text(PING)
+with serve("project", "scenarios", "--allow-host", "class.example") as server:
+    owner = {"Authorization": "Bearer " + server.token}
+    assert server.ask("GET", "/scenarios/exam.json", owner).status == 200
+    assert server.ask("GET", "/scenarios/exam.json").status == 404
+    assert re.findall(rb'"file":"(.*?)"', server.ask("GET", "/scenarios/index.json").read()) == [
+        b"a.json"]
