@@ -219,6 +219,8 @@ Value timed_tree(const Scenario& scenario, const Registry& registry,
   for (const char* key :
        {"clocks", "swarm", "explore", "repro", "limits", "max_down", "keep_faults"})
     tree.erase(key);
+  if (const Value* time = scenario.tree.at_pointer("/limits/handler_time"))
+    tree.set("limits", Value::object().with("handler_time", *time));
   if (Value* regions = tree.find("regions")) {
     for (Value& region : regions->items) region.erase("latency");
   }

@@ -229,7 +229,8 @@ TEST_F(HandlerCrash, EachSubcommandNamesAHandlerThatHangs) {
   expect_says("replay r.json --expect-pass", 1, reason);
   expect_says("shrink r.json", 1, "hangs, so it cannot be shrunk");
   expect_says("run s.json --runs 1 --jobs 2", 1, reason);
-  expect_says("explore s.json", 1, reason);
+  expect_says("explore s.json --save-repro e.json", 1, reason);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "handler_time", test::read_text(path("e.json")));
   expect_says("fuzz s.json --runs 1 --seed 1", 1, "in Door::on(Knock) of n2");
 }
 
