@@ -4,6 +4,7 @@
 
 #include "sim/core/node_error.h"
 #include "sim/explore/campaign/execute.h"
+#include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/explore/repeated_runs.h"
 #include "sim/explore/shrink/shrink.h"
@@ -117,8 +118,11 @@ ToldWhy explain(const Registry& registry, const PreparedRun& failing, const Cont
                              : shrinks    ? StepsOrigin::not_shrunk
                                           : StepsOrigin::already_shrunk;
   const NumberedSteps none;
-  ToldWhy out = search_counterfactual(
-      failing, origin == StepsOrigin::not_shrunk ? none : shown.steps, control);
+  ToldWhy out;
+  if (subject.violation.property != kNoHang) {  // each trial would wait for the handler's limit
+    out = search_counterfactual(failing, origin == StepsOrigin::not_shrunk ? none : shown.steps,
+                                control);
+  }
   out.conclude(std::move(shown.steps), origin);
   if (shown.shrunk_run) out.shrunk_run = std::make_shared<Scenario>(*shown.shrunk_run);
   if (!is_cluster) {

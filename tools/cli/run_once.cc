@@ -1,4 +1,5 @@
 // `ordain run` with one seed.
+#include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/campaign/seed_token.h"
 #include "sim/platform/handler_output.h"
 #include "tools/api/requests.h"
@@ -82,6 +83,8 @@ Report run_and_report(RunJob& job, const PreparedRun& prepared) {
           ? page_row(told.files.report, job.palette)
           : labelled(job.palette, "next",
                      "add --why to shrink this run, and --report FILE.html for its page");
+  if (run.violation() != nullptr && run.violation()->property == kNoHang)
+    report.closing = page_row(told.files.report, job.palette);  // a hang is not shrunk
   job.output_errors.attempt([&] { printer.write_report(run, report.replay); });
   if (!job.output_errors.all.empty()) report.closing.clear();
 

@@ -228,6 +228,7 @@ TEST_F(HandlerCrash, EachSubcommandNamesAHandlerThatHangs) {
   expect_says("replay r.json --strict", 0, reason);
   expect_says("replay r.json --expect-pass", 1, reason);
   expect_says("shrink r.json", 1, "hangs, so it cannot be shrunk");
+  expect_says("replay r.json --why --format json", 0, R"("runs":0,)");
   expect_says("run s.json --runs 1 --jobs 2", 1, reason);
   expect_says("explore s.json --save-repro e.json", 1, reason);
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "handler_time", test::read_text(path("e.json")));
