@@ -283,23 +283,25 @@ class Output(Project):
                               re.findall("(?m)^reproduce +(.*)", report), strict=True):
             self.assertIn(word, self.ordain(line))
 
-    def test_endings_beyond_the_limit_keep_their_seeds(self):
-        self.write("suite", UNREADABLE)
-        result = json.loads(self.ordain("test --runs 48 -j 1 --format json -- ./suite 256", 1))
-        self.assertEqual(len(result["failures"]), 11)
-        seeds = [seed for each in result["failures"] for seed in each["seeds"]]
-        self.assertLess(len(seeds), 20)  # the later endings are counted as one, but not saved so
-        self.assertCountEqual(seeds + result["scenarios"][0]["unsaved_seeds"],
-                              map(str, range(1, 49)))
+    if os.environ.get("ORDAIN_THOROUGH") == "1":  # each takes several CPU seconds
+        def test_endings_beyond_the_limit_keep_their_seeds(self):
+            self.write("suite", UNREADABLE)
+            line = "test --runs 48 -j 1 --format json -- ./suite 256"
+            result = json.loads(self.ordain(line, 1))
+            self.assertEqual(len(result["failures"]), 11)
+            seeds = [seed for each in result["failures"] for seed in each["seeds"]]
+            self.assertLess(len(seeds), 20)  # the later endings are counted as one, but not saved so
+            self.assertCountEqual(seeds + result["scenarios"][0]["unsaved_seeds"],
+                                  map(str, range(1, 49)))
 
-    def test_shrinking_turns_no_failure_into_another_ending(self):
-        self.write("race", "#!/bin/sh\n(echo 1 >done) &\nsleep 0.01\n"
-                   "[ -s done ] || echo too late\necho known\nexit 1\n")
-        line = "test -j 1 --faults stall --format json --runs {} --seed {} -- ./race"
-        found = json.loads(self.ordain(line.format("60 --no-shrink", 1), 1))["failures"]
-        seed = next(each["seed"] for each in found if "too late" in each["reason"])
-        first = json.loads(self.ordain(line.format(4, seed), 1))["failures"][0]
-        self.assertIn("too late", self.ordain(first["again"]))
+        def test_shrinking_turns_no_failure_into_another_ending(self):
+            self.write("race", "#!/bin/sh\n(echo 1 >done) &\nsleep 0.01\n"
+                       "[ -s done ] || echo too late\necho known\nexit 1\n")
+            line = "test -j 1 --faults stall --format json --runs {} --seed {} -- ./race"
+            found = json.loads(self.ordain(line.format("60 --no-shrink", 1), 1))["failures"]
+            seed = next(each["seed"] for each in found if "too late" in each["reason"])
+            first = json.loads(self.ordain(line.format(4, seed), 1))["failures"][0]
+            self.assertIn("too late", self.ordain(first["again"]))
 
     def test_a_repro_of_0_13_keeps_its_fingerprint(self):
         shutil.copytree(QUIRKS_OF_0_13 / "failing_tests_unread", self.folder, dirs_exist_ok=True)

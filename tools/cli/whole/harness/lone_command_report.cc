@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <set>
+#include <sstream>
 #include <utility>
 
 #include "protocols/cluster/jobs/interference.h"
@@ -123,15 +124,18 @@ std::string seed_list(const std::vector<std::string>& seeds) {
 // Of a failure whose tests the report has shown already, it quotes only a few lines that are new.
 std::string with_new_lines_only(const Violation& violation, const std::set<std::string>& shown) {
   constexpr size_t kMostNewLines = 8;
-  std::map<size_t, std::string> lines;  // by their place
+  std::set<std::string> new_lines;
   for (const auto& [words, line] : quoted_output_of(violation)) {
-    if (!shown.contains(words)) lines[violation.reason.rfind('\n' + line)] = line;
+    if (!shown.contains(words)) new_lines.insert(line);
   }
-  std::string out = violation.reason.substr(0, violation.reason.find('\n'));
-  if (lines.empty()) return out + "\nIts output has another combination of the lines above.";
+  std::istringstream reason(violation.reason);
+  std::string out;
+  std::getline(reason, out);
+  if (new_lines.empty()) return out + "\nIts output has another combination of the lines above.";
   out += "\nIts output differs from those above in lines such as:";
-  while (lines.size() > kMostNewLines) lines.erase(lines.begin());
-  for (const auto& [place, line] : lines) out += '\n' + line;
+  for (std::string line; std::getline(reason, line);) {
+    if (new_lines.erase(line) > 0 && new_lines.size() < kMostNewLines) out += '\n' + line;
+  }
   return out;
 }
 
