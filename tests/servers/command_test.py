@@ -290,7 +290,7 @@ class Output(Project):
             result = json.loads(self.ordain(line, 1))
             self.assertEqual(len(result["failures"]), 11)
             seeds = [seed for each in result["failures"] for seed in each["seeds"]]
-            self.assertLess(len(seeds), 20)  # the later endings are counted as one, but not saved so
+            self.assertLess(len(seeds), 20)  # no run stands for the endings counted as one
             self.assertCountEqual(seeds + result["scenarios"][0]["unsaved_seeds"],
                                   map(str, range(1, 49)))
 
