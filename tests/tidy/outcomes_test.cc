@@ -25,7 +25,7 @@ const std::vector<std::string> kAllowedPhrases{
     "  0x", "Thread ", "Assertion output will be sent to: ", "  what():", " const", "operator ",
     "  File \\\"", "cannot open shared object file", " from ", " Goroutine ",
     "Traceback (most recent call last):", "Error: ", ": runtime error: ", " (pid=", "Sanitizer: ",
-    "testing: warning: no tests to run\\n", " ms)", ": Failure", " stdout ----", " on",
+    "testing: warning: no tests to run\\n", " ms)", ": Failure", " stdout ----", " on", "goos: ",
     // Released files hold these: as a mark, in a fingerprint or as their only copy of the reason.
     "assertion failed: ", " at ", " is violated: ", "ordain campaign ", "ordain shard ",
     "ordain shard 1", "ordain shard 2", " ppm",
@@ -35,7 +35,6 @@ const std::vector<std::string> kAllowedPhrases{
 // The files that search a sentence for one computed text, and why.
 const std::map<std::string, std::string> kAllowedSearches{
     {"sim/program/host.cc", "the reason quotes the output of a tested program"},
-    {"tools/cli/whole/harness/lone_command_report.cc", "it quotes a tested command's output"},
     {"sim/scenario/reference.cc", "the text comes from the function that wrote the words"}};
 
 std::string_view name_at(std::string_view code, size_t at) {
