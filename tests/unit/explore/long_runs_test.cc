@@ -66,7 +66,7 @@ TEST(LongRuns, SleepingInEveryStepIsNoHang) {
 }
 
 TEST(LongRuns, TheLimitOfAHandlerGrowsWithTheData) {
-  const Registry registry = builtin_registry();
+  const Registry& registry = builtin_registry();
   const auto limit_for = [&](const std::string& keys) {
     const std::string text = R"({"protocol": "placement", "nodes": 100,
         "config": {"methods": ["rendezvous"], "keys": )" +

@@ -142,7 +142,8 @@ StudentProgram prepare_student_program(ProgramCommand command, const std::string
       why = error.problems().front().text();
     }
   }
-  return {command, programs::make_launcher(command), why};
+  auto launcher = programs::make_launcher(command);
+  return {std::move(command), std::move(launcher), why};
 }
 
 }  // namespace ordain::grader
