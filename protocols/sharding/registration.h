@@ -17,4 +17,16 @@ std::shared_ptr<const Table<RingChange>> change_table();
 std::vector<Problem> check_changes(const ClusterPlan& plan, std::vector<NodeId> first,
                                    const std::vector<RingChange>& changes, uint32_t fewest);
 
+// Returns the steps of `changes`, of which only the times are checked.
+template <class Config>
+std::vector<ScriptedStep> scripted_changes(const ClusterPlan& plan, const std::vector<FactEvent>&) {
+  std::vector<ScriptedStep> out;
+  Time earliest;
+  for (const auto& change : plan.config_as<Config>().changes) {
+    earliest = earliest + change.after_low;
+    out.push_back({"/changes/" + std::to_string(out.size()), "change", earliest, ""});
+  }
+  return out;
+}
+
 }  // namespace ordain::sharding

@@ -116,17 +116,6 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   return out;
 }
 
-// Only their times are judged.
-std::vector<ScriptedStep> scripted_changes(const ClusterPlan& plan, const std::vector<FactEvent>&) {
-  std::vector<ScriptedStep> out;
-  Time earliest;
-  for (const sharding::RingChange& change : plan.config_as<Config>().changes) {
-    earliest = earliest + change.after_low;
-    out.push_back({"/changes/" + std::to_string(out.size()), "change", earliest, ""});
-  }
-  return out;
-}
-
 }  // namespace
 
 void register_protocol(Registry& registry) {
@@ -147,7 +136,7 @@ void register_protocol(Registry& registry) {
   out.min_servers = kFewest;
   out.build = build;
   out.check_config = check_config;
-  out.scripted_steps.judge = scripted_changes;
+  out.scripted_steps.judge = sharding::scripted_changes<Config>;
   out.demands = demands;
   out.tell = tell;
   out.summary = make_method_table;

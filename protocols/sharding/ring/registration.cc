@@ -260,17 +260,6 @@ void add_fact_checks(Protocol& protocol) {
           &RingAnnounced::ring);
 }
 
-// Only their times are judged.
-std::vector<ScriptedStep> scripted_changes(const ClusterPlan& plan, const std::vector<FactEvent>&) {
-  std::vector<ScriptedStep> out;
-  Time earliest;
-  for (const sharding::RingChange& change : plan.config_as<Config>().changes) {
-    earliest = earliest + change.after_low;
-    out.push_back({"/changes/" + std::to_string(out.size()), "change", earliest, ""});
-  }
-  return out;
-}
-
 }  // namespace
 
 void register_protocol(Registry& registry) {
@@ -311,7 +300,7 @@ void register_protocol(Registry& registry) {
     return server->ready ? "member" : "rebalancing";
   };
   out.check_config = check_config;
-  out.scripted_steps.judge = scripted_changes;
+  out.scripted_steps.judge = sharding::scripted_changes<Config>;
   out.tell = tell;
   out.explain = explain;
   out.state_layouts = {server_layout()};

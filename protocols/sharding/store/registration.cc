@@ -3,6 +3,7 @@
 #include "protocols/commit/incarnation_check.h"
 #include "protocols/commit/registration.h"
 #include "protocols/replicated/registration.h"
+#include "protocols/sharding/registration.h"
 #include "protocols/sharding/store/actions.h"
 #include "protocols/sharding/store/client.h"
 #include "protocols/sharding/store/controller.h"
@@ -182,17 +183,6 @@ void add_fact_checks(Protocol& protocol) {
   commit::add_incarnation_check(protocol);
 }
 
-// Only their times are judged.
-std::vector<ScriptedStep> scripted_changes(const ClusterPlan& plan, const std::vector<FactEvent>&) {
-  std::vector<ScriptedStep> out;
-  Time earliest;
-  for (const ChangeStep& change : plan.config_as<Config>().changes) {
-    earliest = earliest + change.after_low;
-    out.push_back({"/changes/" + std::to_string(out.size()), "change", earliest, ""});
-  }
-  return out;
-}
-
 }  // namespace
 
 void register_protocol(Registry& registry) {
@@ -238,7 +228,7 @@ void register_protocol(Registry& registry) {
     return server->open ? "moving a shard" : "shard server";
   };
   out.check_config = check_config;
-  out.scripted_steps.judge = scripted_changes;
+  out.scripted_steps.judge = sharding::scripted_changes<Config>;
   out.leading_roles = {"controller"};
   out.tell = tell;
   out.explain = explain;
