@@ -191,7 +191,7 @@ Report TestJob::many_runs() {
   }
   warn_of(seed.warnings);
   const bool passed = outcome.conclusion.passed();
-  const report::TestScope scope = scope_of(tally.evidence);
+  const report::TestScope scope = scope_of(tally.evidence, tally.probes);
   const std::string json = report_line([&](JsonWriter& out) {
     write_members(out, whole);
     write_software_members(out, cluster);

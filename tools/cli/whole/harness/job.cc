@@ -5,6 +5,7 @@
 #include <ctime>
 #include <utility>
 
+#include "protocols/cluster/jobs/interference.h"
 #include "sim/base/error.h"
 #include "sim/base/strings.h"
 #include "sim/explore/campaign/seed_token.h"
@@ -24,6 +25,7 @@
 #include "tools/programs/aimed_search.h"
 #include "tools/programs/failure_evidence.h"
 #include "tools/programs/nemesis.h"
+#include "tools/programs/runner/code/sites.h"
 #include "tools/programs/store_files.h"
 #include "tools/programs/worker_faults.h"
 
@@ -176,15 +178,18 @@ std::string TestJob::own_command() const {
   return command_last(seed_command(seed_of_test(command, scenario_)));
 }
 
-report::TestScope TestJob::scope_of(const Evidence& evidence) const {
+report::TestScope TestJob::scope_of(const Evidence& evidence,
+                                    const std::map<std::string, uint64_t>& probes) const {
   std::vector<std::string> untried = programs::untried_faults(scenario_, evidence.faults);
   if (cluster && cluster->shares_machine) untried = programs::worker_faults_among(untried);
   if (is_lone_command()) {
     std::erase_if(untried,
                   [](const auto& word) { return !is_listed(word, programs::kFaultsOfCommand); });
-  } else {
-    std::erase(untried, "switch");  // a server's requests rarely arrive at the same instant
   }
+  // A server's requests rarely arrive at the same instant.
+  if (!is_lone_command() || !probes.contains(cluster::kStartedThreads) ||
+      !runner::why_no_code_sites().empty())
+    std::erase(untried, "switch");
   return {std::move(untried), software_summary(cluster)};
 }
 

@@ -47,7 +47,8 @@ class TestJob : public JobOf<TestCommand> {
   std::string write_index(const api::FuzzOutcome& campaign, const report::TestScope& scope);
 
   // job.cc
-  report::TestScope scope_of(const Evidence& evidence) const;
+  report::TestScope scope_of(const Evidence& evidence,
+                             const std::map<std::string, uint64_t>& probes) const;
   void settle_scenario();
   void settle_in_time();
   void isolate_failed_start();

@@ -23,7 +23,6 @@
 #include "tools/cli/whole/harness/report.h"
 #include "tools/files/typed_command.h"
 #include "tools/files/variables.h"
-#include "tools/programs/runner/code/sites.h"
 
 namespace ordain::cli {
 namespace {
@@ -187,11 +186,9 @@ std::string LoneCommandReport::next_row(const ArgumentList& flags) const {
 }
 
 // Switches come first, because a stall can also fail a correct test.
-std::string LoneCommandReport::untried_rows(const ScenarioOutcome& outcome,
-                                            const std::string& faults) const {
-  const uint64_t runs = outcome.runs;
-  if (faults.empty() && outcome.probes.contains(cluster::kStartedThreads) &&
-      runner::why_no_code_sites().empty()) {
+std::string LoneCommandReport::untried_rows(uint64_t runs, const std::string& faults,
+                                            const report::TestScope& scope) const {
+  if (faults.empty() && is_listed("switch", scope.untried)) {
     return labelled(palette_, "not tried", "switches between threads, which expose races") +
            next_row(campaign_flags(runs, "switch"));
   }
@@ -305,7 +302,7 @@ std::string LoneCommandReport::of_run(const programs::TestRun& test, const std::
 }
 
 std::string LoneCommandReport::of_campaign(const FuzzReport& report, const std::string& seed_rows,
-                                           const TestEnding& /*ending*/) const {
+                                           const TestEnding& ending) const {
   const ScenarioOutcome& outcome = report.outcome.scenarios.front();
   const std::string faults = faults_of_command(report.scenarios.front().scenario);
   std::string out = result_line(report.conclusion, palette_);
@@ -351,7 +348,7 @@ std::string LoneCommandReport::of_campaign(const FuzzReport& report, const std::
          seed_rows;
   if (!report.conclusion.passed())
     return out + slowdown_rows(outcome.probes, campaign_flags(outcome.runs, faults));
-  return out + untried_rows(outcome, faults);
+  return out + untried_rows(outcome.runs, faults, ending.scope);
 }
 
 }  // namespace ordain::cli

@@ -26,7 +26,8 @@ class LoneCommandReport final : public TestReport {
   std::string failure_text(const api::SavedFailure& saved, const std::string& again,
                            bool is_only_one) const;
   ArgumentList campaign_flags(uint64_t runs, const std::string& faults) const;
-  std::string untried_rows(const ScenarioOutcome& outcome, const std::string& faults) const;
+  std::string untried_rows(uint64_t runs, const std::string& faults,
+                           const report::TestScope& scope) const;
   std::string next_row(const ArgumentList& flags) const;
   std::string slowdown_rows(const std::map<std::string, uint64_t>& probes,
                             const ArgumentList& flags) const;

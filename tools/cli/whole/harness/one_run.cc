@@ -150,7 +150,7 @@ Report TestJob::one_run() {
   if (is_seed_token(command.seed.text)) shown.seed_token = command.seed.text;
   const bool passed = run.status == api::Status::passed && run.result.verdict == Verdict::pass;
   warn_of_named_faults(run.conclusion);
-  const report::TestScope scope = scope_of(run.conclusion.evidence);
+  const report::TestScope scope = scope_of(run.conclusion.evidence, run.result.probes);
   const std::string json = report_line([&](JsonWriter& out) {
     write_members(out, shown);
     write_repro_members(out, saved);
