@@ -101,6 +101,8 @@ inline constexpr Quirk stopped_command_fails = ended_by("0.14");
 inline constexpr Quirk delays_excuse_nothing = ended_by("0.14");
 // Threads that read the clock and contend for a lock make a system call at each release.
 inline constexpr Quirk lock_convoys_last = ended_by("0.14");
+// While a switch holds a thread, the others' arrivals at sites do not count as turns.
+inline constexpr Quirk spins_outlast_holds = ended_by("0.15");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)

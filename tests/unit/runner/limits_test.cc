@@ -72,6 +72,11 @@ TEST_F(BadPrograms, ThatLoop) {
              ProgramEnd::busy_loop, "is stuck in an endless loop");
   limits.cpu_between_calls = 200 * kMillisecond;
   expect_end(python("i = 0\nwhile True: i += 1"), ProgramEnd::busy_loop, "computed for 200 ms");
+  Driver poller = python(
+      "import _thread; _thread.start_new_thread(time.sleep, (9,))\n"
+      "time.sleep(.001); i = 0\nwhile True: i += 1");
+  poller.run_for(kSecond);
+  EXPECT_NE(poller.why_ended.find("put a short sleep"), std::string::npos) << poller.why_ended;
   limits.cpu_debt = 400 * kMillisecond;
   expect_end(python("while True: sum(range(500000)); time.sleep(1e-6)").run_for(kSecond),
              ProgramEnd::busy_loop, "computed for 400 ms");

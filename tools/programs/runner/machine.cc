@@ -85,13 +85,14 @@ void Machine::finish(ProgramEnd how, const std::string& why) {
   why_ended = why;
 }
 
-void Machine::exceed(ProgramLimit limit, ProgramEnd how, const std::string& why) {
+void Machine::exceed(ProgramLimit limit, ProgramEnd how, const std::string& why,
+                     const std::string& purpose) {
   std::string text = why;
   for (const ProgramLimitKey& key : program_limit_keys()) {
     if (key.limit != limit || key.value_in(limits) == key.most()) continue;
     const std::string name = key.name;
     const std::string more = std::to_string(std::min(4 * key.value_in(limits), key.most()));
-    text += "; to allow more, ";
+    text += "; " + purpose + ", ";
     text += !limits_place.empty()
                 ? R"(set "limits": {")" + name + "\": " + more + "} in " + limits_place
                 : "add --set /config/limits/" + name + '=' + more;

@@ -98,6 +98,8 @@ struct Wait {
   uint64_t monitor_rounds = 0;  // that have begun during this wait; see go_monitor.h
   std::optional<int64_t> gives_way_since{};  // see lock_convoys.h
   int64_t held_turns = 0;                    // see switches.h
+  uint64_t yield_number = 0;                 // see spin_yields.h; 0: it has not yielded
+  bool may_spin = false;                     // it has yielded because it repeated a site
 };
 
 // The queries that a thread has made since it last waited or had an effect; see query_loops.h.
@@ -164,6 +166,7 @@ struct Thread {
   BusyThread busy{};
   int64_t cpu_time = 0;  // virtual
   bool has_spun = false;
+  uint64_t site_rank = 0;               // of its last arrival; see spin_yields.h
   long last_call = processor::kNoCall;  // at which it has stopped
   uint64_t futex_stack = 0;             // its stack pointer when it last waited for a futex
   std::optional<bool> runs_go{};
@@ -312,7 +315,8 @@ struct Machine {
   // Records why the program ends, unless it has already ended.
   void finish(ProgramEnd how, const std::string& why);
   // Does the same at a limit, and adds how to raise it.
-  void exceed(ProgramLimit limit, ProgramEnd how, const std::string& why);
+  void exceed(ProgramLimit limit, ProgramEnd how, const std::string& why,
+              const std::string& purpose = "to allow more");
   // Returns whether a run must not depend on the random bytes and clock readings that `env`, a
   // shell or an interpreter takes first. Students and graders start one node in different ways.
   bool hides_startup() const { return !network && !has(quirk::startup_is_visible); }

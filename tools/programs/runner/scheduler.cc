@@ -153,7 +153,7 @@ void Scheduler::run(Thread& thread) {
   thread.tracee.move_to_cpu(cpu_);
   begin_busy_turn(machine_, thread);
   publish_clock(machine_, thread);
-  if (machine_.may_stall) stalls_.begin_turn(thread);
+  if (machine_.may_stall) stalls_.begin_turn(machine_, thread);
   count_monitor_round(machine_, thread);
   bool needs_handler = !thread.wait.is_at_quiet_call;
   if (thread.wait.what != Wait::For::turn) thread.loop = {};

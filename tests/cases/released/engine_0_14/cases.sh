@@ -77,6 +77,14 @@ case_switch() {
   exits 0 "$ORDAIN" replay switch.json --quiet --expect-pass -- ./deposit
 }
 
+# In a repro, a switch still holds its thread while another passes thousands of sites.
+case_long_hold() {
+  needs_system_of_release
+  cd quirks/spins_outlast_holds || exit
+  cc -O1 -pthread withdrawal.c -o withdrawal
+  exits 0 "$ORDAIN" replay repro.json --lenient --quiet -- ./withdrawal
+}
+
 # The repro of `--faults crash` replays with the release's client module.
 case_cluster() {
   replays cluster_repro.json --cluster cluster

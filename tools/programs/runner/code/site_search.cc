@@ -11,6 +11,7 @@ namespace {
 constexpr uint64_t kLargestLock = 1024, kLargestWrapper = 192, kLargestFunction = 1 << 20;
 constexpr uint64_t kLargestGoWrapper = 96;  // Go, unlike Rust and C++, is optimised by default
 constexpr int kDeepestWrapper = 5;
+constexpr std::string_view kPause = "\xF3\x90";
 
 bool starts_with_any(std::string_view name, std::initializer_list<std::string_view> prefixes) {
   return std::any_of(prefixes.begin(), prefixes.end(),
@@ -129,8 +130,13 @@ class SiteSearch {
       if (each.constant != 0 && function.go_record == 0) note_reference(each.constant, false);
       const bool calls =
           each.kind == Kind::call || (each.kind == Kind::jump && !function.contains(each.target));
-      if (!each.is_reached || (!calls && each.kind != Kind::atomic)) continue;
       const uint64_t at = each.address - function.begin;
+      // Rust's primitives spin only briefly, and then make a call.
+      if (each.is_reached && !notes_[index].is_primitive && bytes.substr(at).starts_with(kPause)) {
+        const CodeSite site{uint32_t(offset + at), uint8_t(bytes[at]), false, false, true};
+        candidates_.push_back({site, index, functions_.size(), each.kind});
+      }
+      if (!each.is_reached || (!calls && each.kind != Kind::atomic)) continue;
       const ElfFile::Pointer callee = calls ? callee_of(each) : ElfFile::Pointer{};
       const bool locks = !calls || (!callee.symbol.empty() && names_lock(callee.symbol));
       ++notes_[index].candidates;

@@ -14,12 +14,13 @@
 
 namespace ordain::runner {
 
-// A call or an atomic instruction, which has at least two bytes.
+// A call, an atomic instruction or a `pause`, all of which have at least two bytes.
 struct CodeSite {
   uint32_t offset = 0;
   uint8_t first_byte = 0;
   bool synchronises = false;  // it is atomic, or calls a lock, a channel or the C library's I/O
   bool may_switch = false;    // likewise, but Rust's primitives count only where they are called
+  bool pauses = false;        // only spin_yields.h uses such a site
 };
 using CodeSites = std::vector<CodeSite>;  // in ascending order
 

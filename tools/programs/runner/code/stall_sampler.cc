@@ -49,11 +49,11 @@ std::vector<SiteKey> StallSampler::add_file(size_t file, const CodeSites& sites,
   const uint64_t quota = kSitesOfKind / (is_library ? ++libraries_ : 1), salt = random_.next();
   const auto kind_of = [](const CodeSite& site) { return site.synchronises ? kLock : kOtherCall; };
   std::array<uint64_t, kKinds> counts{};
-  for (const CodeSite& site : sites) ++counts[kind_of(site)];
+  for (const CodeSite& site : sites) counts[kind_of(site)] += site.pauses ? 0 : 1;
   std::vector<SiteKey> added;
   for (const CodeSite& site : sites) {
     const Kind kind = kind_of(site);
-    if ((kinds_ >> kind & 1U) == 0) continue;
+    if (site.pauses || (kinds_ >> kind & 1U) == 0) continue;
     if (SplitMix(salt + site.offset / kBlock).next() % counts[kind] >= quota) continue;
     added.push_back({file, site.offset});
     sites_[added.back()].kind = kind;

@@ -139,7 +139,8 @@ bool Stalls::is_watched(SiteKey key) const {
          });
 }
 
-void Stalls::begin_turn(const Thread& thread) {
+void Stalls::begin_turn(const Machine& machine, const Thread& thread) {
+  if (switches_) switches_->begin_turn(machine, thread);
   resumes_at_ = thread.wait.breakpoint;
   quiet_calls_ = 0;
 }
@@ -159,8 +160,9 @@ void Stalls::before_resume(Machine& machine, Thread& thread, int signal) {
     const File& file = files_[number];
     for (; code.changes_applied < file.changes.size(); ++code.changes_applied) {
       const uint64_t offset = file.changes[code.changes_applied];
-      set_breakpoint(thread.tracee, code, *find_code_site(*file.sites, offset),
-                     is_watched({number, offset}));
+      const bool is_on = is_watched({number, offset});
+      set_breakpoint(thread.tracee, code, *find_code_site(*file.sites, offset), is_on);
+      if (!is_on && switches_) switches_->note_removed_breakpoint({number, offset});
     }
   }
   blocks_trap_ = follow_trap_signal(process, thread, signal);

@@ -31,7 +31,7 @@ class Stalls {
   RecentSwitches take_switches(const Machine& machine);
 
   // Call it before the thread's Wait is cleared.
-  void begin_turn(const Thread& thread);
+  void begin_turn(const Machine& machine, const Thread& thread);
   void before_resume(Machine& machine, Thread& thread, int signal);
   // Returns whether the thread is parked at the call at which it has stopped.
   bool parks_at_call(Machine& machine, Thread& thread, bool is_quiet);

@@ -31,6 +31,7 @@ bool Switches::has_use_for_code(const Machine& machine) {
 void Switches::add_file(size_t file, const std::string& path, const CodeSites& sites) {
   python_.add_file(file, path);
   for (const CodeSite& site : sites) {
+    if (site.pauses) sites_[*unarmed_.insert({file, site.offset}).first] = {};
     if (!site.may_switch) continue;
     newly_watched_.push_back({file, site.offset});
     sites_[newly_watched_.back()].arrivals_left = kWatchedArrivals;
@@ -39,14 +40,26 @@ void Switches::add_file(size_t file, const std::string& path, const CodeSites& s
 
 bool Switches::watches(SiteKey key) const {
   const auto found = sites_.find(key);
-  return found != sites_.end() && found->second.arrivals_left > 0;
+  return found != sites_.end() && (found->second.arrivals_left > 0 || yields_.watches_all_sites());
+}
+
+std::vector<SiteKey> Switches::take_newly_watched() {
+  if (yields_.watches_all_sites()) {
+    for (const SiteKey key : std::exchange(unarmed_, {})) newly_watched_.push_back(key);
+  }
+  return std::exchange(newly_watched_, {});
+}
+
+void Switches::note_removed_breakpoint(SiteKey key) {
+  if (sites_.contains(key)) unarmed_.insert(key);
 }
 
 // New code, such as the next test, uses the old sites in a new way, so they are watched again. A
 // large program has thousands of new sites, so a hot site waits for more of them each time.
 void Switches::count_arrival(SiteKey key) {
   Site& site = sites_.at(key);
-  if (!std::exchange(site.was_reached, true)) {
+  if (!site.rank) {
+    site.rank = reached_;
     const auto due = exhausted_.upper_bound(++reached_);
     for (auto old = exhausted_.begin(); old != due; ++old) {
       sites_.at(old->second).arrivals_left = kWatchedArrivals;
@@ -66,15 +79,23 @@ void Switches::hold(Thread& thread, int64_t turns, std::optional<SiteKey> site) 
   unconfirmed_ = {thread.id, site};
 }
 
-bool Switches::holds_at_site(Machine& machine, Thread& thread, SiteKey key) {
-  if (!watches(key)) return false;
-  count_arrival(key);
-  // The end of the run could cut the report short.
-  if (machine.process_of(thread).sanitizer_output.is_in_report()) return false;
+bool Switches::draws_hold(Thread& thread, SiteKey key) {
   if (random_.next() % rarity_ != 0) return false;
   const uint64_t longest = uint64_t{1} << (random_.next() % (kOctavesOfHold + 1));
   hold(thread, static_cast<int64_t>(1 + random_.next() % longest), key);
+  thread.site_rank = sites_.at(key).rank.value();
+  yields_.note_switch();
   return true;
+}
+
+bool Switches::holds_at_site(Machine& machine, Thread& thread, SiteKey key) {
+  if (!watches(key)) return false;
+  const Site& site = sites_.at(key);
+  const bool may_switch = site.arrivals_left > 0;
+  if (may_switch) count_arrival(key);
+  // The end of the run could cut the report short.
+  if (machine.process_of(thread).sanitizer_output.is_in_report()) return false;
+  return (may_switch && draws_hold(thread, key)) || yields_.yields(machine, thread, site.rank);
 }
 
 bool Switches::holds_after_call(Machine& machine, Thread& thread) {
@@ -98,6 +119,7 @@ void Switches::omit_held(Machine& machine, std::vector<Thread*>& ready) {
   } else if (python_.awaits_napping_thread(machine, ready)) {
     ready.clear();
   } else {
+    SpinYields::omit_later(ready);
     ready = {ready[random_.next() % ready.size()]};
   }
   const auto is_same = [&](const Thread* one) { return one->id == last->thread; };

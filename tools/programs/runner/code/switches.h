@@ -7,10 +7,12 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
 #include "tools/programs/runner/code/python_handovers.h"
+#include "tools/programs/runner/code/spin_yields.h"
 #include "tools/programs/runner/code/stall_sampler.h"
 #include "tools/programs/runner/machine.h"
 
@@ -33,7 +35,11 @@ class Switches {
   static bool has_use_for_code(const Machine& machine);
   void add_file(size_t file, const std::string& path, const CodeSites& sites);
   bool watches(SiteKey key) const;
-  std::vector<SiteKey> take_newly_watched() { return std::exchange(newly_watched_, {}); }
+  std::vector<SiteKey> take_newly_watched();
+  void note_removed_breakpoint(SiteKey key);
+  void begin_turn(const Machine& machine, const Thread& thread) {
+    yields_.begin_turn(machine, thread);
+  }
 
   // These two return whether they have parked the thread.
   bool holds_at_site(Machine& machine, Thread& thread, SiteKey key);
@@ -49,12 +55,13 @@ class Switches {
 
  private:
   struct Site {
-    bool was_reached = false;
+    std::optional<uint64_t> rank;  // how many sites were reached before it
     int arrivals_left = 0;
     uint64_t pause = 1;  // the new sites until it is watched again
   };
 
   void count_arrival(SiteKey key);
+  bool draws_hold(Thread& thread, SiteKey key);
   void hold(Thread& thread, int64_t turns, std::optional<SiteKey> site);
 
   SplitMix random_;
@@ -63,6 +70,8 @@ class Switches {
   uint64_t reached_ = 0;                        // sites
   std::multimap<uint64_t, SiteKey> exhausted_;  // by the value of `reached_` that renews them
   std::vector<SiteKey> newly_watched_;
+  std::set<SiteKey> unarmed_;  // some process may lack their breakpoints
+  SpinYields yields_;
   PythonHandovers python_;
   std::optional<Switch> unconfirmed_;  // it counts only if another thread runs next
   Recent recent_;

@@ -17,7 +17,6 @@
 #include "tools/programs/runner/processes/processes.h"
 #include "tools/programs/runner/supervision/heartbeat.h"
 #include "tools/programs/runner/supervision/supervision.h"
-#include "tools/programs/runner/time/spins.h"
 
 namespace ordain::runner {
 namespace {
@@ -44,6 +43,13 @@ bool has_pending_trap(const Tracee& tracee) {
   const std::string status = contents_of(proc_entry(tracee.id(), "status"));
   return (number_after(status, "SigPnd:", 16) & ~tracee.blocked_signals() & signal_bit(SIGTRAP)) !=
          0;
+}
+
+// Such a thread may hold a spin lock, or be the next in its queue.
+bool has_interrupted_thread(const Machine& machine) {
+  return machine.may_stall && std::ranges::any_of(machine.threads, [](const auto& entry) {
+           return entry.second.wait.breakpoint != 0 || entry.second.spinning_since;
+         });
 }
 
 bool is_write_call(long number) {
@@ -83,7 +89,8 @@ void note_progress(Machine& machine, const ProgramOutput& output) {
 void Watchdog::restart(const Thread& thread) {
   cpu_since_stop_ = asleep_ = 0;
   has_sample_ = false;
-  next_spin_search_ = thread.has_spun ? kMillisecond : kFirstSpinSearch;
+  const bool may_spin = thread.has_spun || has_interrupted_thread(machine_);
+  next_spin_search_ = may_spin ? kMillisecond : kFirstSpinSearch;
 }
 
 std::optional<int> Watchdog::await_stop(Thread& thread) {
@@ -99,8 +106,10 @@ std::optional<int> Watchdog::await_stop(Thread& thread) {
     const int status = tracee.wait();
     if (status >> 16 != PTRACE_EVENT_STOP) return status;
     tracee.load_registers();
+    const bool is_early = !thread.has_spun && cpu_since_stop_ < kFirstSpinSearch;
+    const SpinSearch search = is_early ? SpinSearch::brief : SpinSearch::full;
     if (finding == Finding::blocked ? park_if_blocked(thread)
-                                    : !has_pending_trap(tracee) && park_if_spinning(thread))
+                                    : !has_pending_trap(tracee) && park_if_spinning(thread, search))
       break;
     if (std::cmp_greater(cpu_since_stop_, machine_.limits.cpu_between_calls)) {
       end_as_busy(&Limits::cpu_between_calls, computed_for(machine_.limits.cpu_between_calls));
@@ -176,8 +185,9 @@ bool Watchdog::park_if_blocked(Thread& thread) {
 }
 
 // A spin is an endless loop if it lasts long and no other thread serves the program's input.
-bool Watchdog::park_if_spinning(Thread& thread) {
-  if (thread.tracee.registers().is_restarting() || !stop_in_spin(thread.tracee)) return false;
+bool Watchdog::park_if_spinning(Thread& thread, SpinSearch search) {
+  if (thread.tracee.registers().is_restarting() || !stop_in_spin(thread.tracee, search))
+    return false;
   thread.tracee.come_to_rest();
   const int64_t now = machine_.clock.now, since = thread.spinning_since.value_or(now);
   thread.spinning_since = since;
@@ -199,7 +209,7 @@ bool Watchdog::park_if_spinning(Thread& thread) {
 
 bool Watchdog::still_spins(Thread& thread) {
   // The first single step only leaves the call at which the thread rests.
-  return thread.tracee.single_step() && park_if_spinning(thread);
+  return thread.tracee.single_step() && park_if_spinning(thread, SpinSearch::full);
 }
 
 size_t memory_of(const Process& process) {
@@ -248,16 +258,14 @@ void Watchdog::check_output() {
 void Watchdog::end_as_busy(ProgramLimit limit, const std::string& activity) {
   constexpr size_t kFlood = kMebibyte / 4;
   if (machine_.streams.drained_in_step() > kFlood) end_as_flooding(limit);
-  const auto is_held = [](const auto& entry) { return entry.second.wait.held_turns > 0; };
-  if (limit == &Limits::cpu_between_calls && std::ranges::any_of(machine_.threads, is_held)) {
-    return machine_.finish(ProgramEnd::busy_loop,
-                           activity +
-                               " without waiting; it may spin on a lock whose holder Ordain had "
-                               "switched away from, so let that loop call sched_yield(), or omit "
-                               "--faults switch");
-  }
+  const std::string why = activity + " without waiting; it may be in an endless loop";
+  if (limit != &Limits::cpu_between_calls || machine_.threads.size() == 1)
+    return machine_.exceed(limit, ProgramEnd::busy_loop, why);
   machine_.exceed(limit, ProgramEnd::busy_loop,
-                  activity + " without waiting; it may be in an endless loop");
+                  why +
+                      ". If that loop waits for another thread, put a short sleep into it, because "
+                      "no other thread runs until it makes a system call",
+                  "only if the work ends by itself");
 }
 
 void Watchdog::end_as_flooding(ProgramLimit limit) {

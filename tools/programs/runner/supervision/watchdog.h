@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "tools/programs/runner/machine.h"
+#include "tools/programs/runner/time/spins.h"
 
 namespace ordain::runner {
 
@@ -42,7 +43,7 @@ class Watchdog {
   bool relieve_output(const Thread& thread);
   void end_as_flooding(ProgramLimit limit);
   bool park_if_blocked(Thread& thread);
-  bool park_if_spinning(Thread& thread);
+  bool park_if_spinning(Thread& thread, SpinSearch search);
 
   // The call in which the thread sleeps. Its registers may not show that once it is interrupted.
   struct BlockedCall {

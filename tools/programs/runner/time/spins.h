@@ -9,8 +9,11 @@
 
 namespace ordain::runner {
 
+// A brief search is cheap and cautious enough for a thread that has only just begun to compute.
+enum class SpinSearch : uint8_t { brief, full };
+
 // Single-steps a thread that is stopped between two instructions, with its registers loaded.
 // Returns whether it spins.
-bool stop_in_spin(Tracee& tracee);
+bool stop_in_spin(Tracee& tracee, SpinSearch search);
 
 }  // namespace ordain::runner
