@@ -29,6 +29,7 @@ struct ScenarioConfig {
   Ratio leader_share{};
   std::optional<Duration> aim_from{};
   Duration date_offset{};  // see start_date.h
+  bool unprivileged = false;
 
   bool shares_boot() const { return seeds_per_boot > 1; }
 };

@@ -68,6 +68,8 @@ std::shared_ptr<const AnyTable> config_table() {
              "the time from which the aimed search may add faults, whatever the rules' intervals")
       .at_least(0)
       .field(date_field())
+      .field("unprivileged", &ScenarioConfig::unprivileged,
+             "whether the modes of files refuse a lone command; on unless root starts the test")
       .inlined(&ScenarioConfig::host, hosting::host_settings_table())
       .share();
 }
@@ -202,7 +204,7 @@ Protocol protocol(Layout layout) {
   out.cluster_settings = {"faults_end", "recovery",     "file_system",    "crash_points",
                           "stalls",     "availability", "seeds_per_boot", "facts",
                           "invariants", "leader_share", "aim_from",       "tear_unit",
-                          "date"};
+                          "date",       "unprivileged"};
   out.shrinkable = {{"/faults_end", true}};
   out.prepare = [shared](const ClusterPlan&) -> std::vector<Problem> {
     if (shared->launcher) return {};

@@ -1,6 +1,7 @@
 #include "tools/programs/harness_flags.h"
 
 #include <ordain/load.h>
+#include <unistd.h>
 
 #include <algorithm>
 
@@ -333,6 +334,9 @@ Value cluster_tree(const ClusterDefaults& file, const TestFlags& given) {
     tree.find("config")->set("file_system",
                              Value::string(std::string(enum_name(file.file_system))));
   if (!flags.date.empty()) tree.find("config")->set("date", Value::string(flags.date));
+  // The scenario keeps it, so that a repro does not depend on who replays it.
+  if (file.is_lone_command() && geteuid() != 0)
+    tree.find("config")->set("unprivileged", Value::boolean(true));
   add_log_facts(*tree.find("config"), file.declarations, start);
   const uint64_t clients =
       has_job && given.concurrency.empty() ? 0 : count_of_clients(flags.concurrency, file.servers);

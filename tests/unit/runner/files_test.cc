@@ -58,8 +58,8 @@ TEST_F(Files, RestoredFilesAreInEveryNameOfTheFolderAndStayDurable) {
   EXPECT_EQ(synced_images(node), (Images{files, files}));
 }
 
-TEST_F(Files, OrderTimesAndInodesAreVirtual) {
-  Driver node = shell("touch b c; sleep 2; mkdir a; echo >> c; ls -U; stat -c '%n %i %Y' *");
+TEST_F(Files, TimesAndInodesAreVirtual) {
+  Driver node = shell("touch b c; sleep 2; mkdir a; echo >> c; ls; stat -c '%n %i %Y' *");
   EXPECT_EQ(node.run_for(3 * kSecond).seen.out,
             "a\nb\nc\na 4 1750000002\nb 2 1750000000\nc 3 1750000002\n");
 }

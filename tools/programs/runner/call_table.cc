@@ -104,9 +104,13 @@ constexpr int kCreatFlags = O_WRONLY | O_CREAT | O_TRUNC;
 const ArgumentRule kFcntlRules[] = {
     {1, {F_DUPFD, F_DUPFD_CLOEXEC}, kTraceSockets},
     {1, {F_DUPFD, F_DUPFD_CLOEXEC, F_GETFD, F_SETFD, F_GETFL, F_GETPIPE_SZ}, kAllow},
-    {1, {F_GETLK, F_SETLK, F_OFD_GETLK, F_OFD_SETLK}, kAllow},
+    {1, {F_SETLK, F_OFD_SETLK}, kAllow},
+    {1, {F_GETLK, F_OFD_GETLK}, kTrace | kQuietly},  // for answer_lock_query()
     {1, {F_SETOWN}, kIgnore}};
-const ArgumentRule kIoctlRules[] = {{1, {FIONREAD, TIOCOUTQ}, kTraceSockets},
+// FICLONE, FICLONERANGE and FIDEDUPERANGE. Programs copy a file by themselves after ext4's error.
+constexpr uint32_t kClone = 0x40049409, kCloneRange = 0x4020940d, kDedupeRange = 0xc0189436;
+const ArgumentRule kIoctlRules[] = {{1, {kClone, kCloneRange, kDedupeRange}, fail_with(EOPNOTSUPP)},
+                                    {1, {FIONREAD, TIOCOUTQ}, kTraceSockets},
                                     {1, {SIOCGIFNAME & ~0xFFU}, kTraceSockets, ~0xFFU},
                                     {1, {FIONBIO}, kTrace},
                                     {1, {FIONREAD, FIOCLEX, FIONCLEX}, kAllow},

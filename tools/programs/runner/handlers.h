@@ -67,6 +67,8 @@ Outcome change_mode(Call& call, Place place, mode_t mode);
 Outcome change_owner(Call& call, Place place);
 Outcome change_times(Call& call, Place place, uint64_t times = 0);
 Outcome truncate_file(Call& call, Place place);
+
+// modes.cc
 Outcome set_umask(Call& call);
 
 // fifos.cc
@@ -92,6 +94,7 @@ Outcome sync_everything(Call& call);
 Outcome sync_mappings(Call& call);
 Outcome lock_file(Call& call);
 Outcome control_file(Call& call);
+bool answer_lock_query(Machine& machine, Thread& thread);  // false for any other call
 
 // host.cc
 Outcome answer_getrandom(Call& call);

@@ -8,6 +8,7 @@
 #include <csignal>
 
 #include "sim/base/quirks/runner.h"
+#include "sim/base/strings.h"
 #include "tools/programs/runner/processes/guests.h"
 #include "tools/programs/runner/processes/spawn.h"
 #include "tools/programs/runner/supervision/user_scope.h"
@@ -63,6 +64,9 @@ Machine::Machine(const Command& command, const ProgramStart& start, const Limits
   allows_child_crashes =
       has(quirk::child_crashes_allowed) ||
       std::count(variables.begin(), variables.end(), "ORDAIN_CHILD_CRASHES=allow") > 0;
+  is_unprivileged = is_listed("ORDAIN_FILES=unprivileged", start.environment);
+  if (!has(quirk::sorted_folders) && !is_listed("ORDAIN_FILES=sorted", start.environment))
+    folder_order = start.seed;
   const UserScope as_user(isolation.user);
   for (const std::string& text : command.arguments) host_tmp.show_paths_in(text);
   for (const std::string& text : command.environment) host_tmp.show_paths_in(text);
@@ -107,6 +111,7 @@ void Machine::vary_random_bytes(uint64_t schedule) {
     random = SplitMix(random.next() ^ schedule);
   } else if (!std::exchange(has_varied_random_bytes, true)) {
     random = SplitMix(SplitMix(random_at_start).next() ^ schedule);
+    if (folder_order && !has_shown_folder_order) *folder_order ^= schedule;
   }
 }
 

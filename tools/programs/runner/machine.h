@@ -225,8 +225,8 @@ struct Process {
   std::array<Timer, 2> cpu_timers{};  // ITIMER_VIRTUAL and ITIMER_PROF, with deadlines in CPU time
   bool traces_socket_names = false;
   bool traces_advice = false, traces_status_flags = false;
-  // By descriptor: entries that getdents has yet to return, last first; and directories that also
-  // show the entries of one in the real /tmp.
+  // By descriptor: the entries that getdents is returning; and directories that also show the
+  // entries of one in the real /tmp.
   std::map<int, std::vector<DirectoryEntry>> listings{};
   std::map<int, std::string> overlays{};
   std::map<int, SignalFile> signal_files{};  // by descriptor; a child does not inherit them
@@ -345,6 +345,10 @@ struct Machine {
   Folder folder;
   std::set<std::string> early_lookups;  // inner paths, while may_become_model()
   bool has_listed_own_directory = false;
+  bool has_shown_folder_order = false;
+  bool is_unprivileged = false;          // modes refuse root too
+  std::optional<uint64_t> folder_order;  // the key of the hash that orders names; none: sorted
+  std::vector<ino_t> known_streams;  // the pipes and sockets that stat() has shown, in that order
   std::optional<Network> network;
   std::map<int, Process> processes;
   std::map<int, Thread> threads;

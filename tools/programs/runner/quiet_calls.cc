@@ -11,6 +11,7 @@
 #include "tools/programs/runner/call_table.h"
 #include "tools/programs/runner/code/breakpoints.h"
 #include "tools/programs/runner/code/random_code.h"
+#include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/processes/layout.h"
 #include "tools/programs/runner/sanitizers.h"
 #include "tools/programs/runner/stops.h"
@@ -110,7 +111,8 @@ StopKind take_stop(Machine& machine, Thread& thread, int status) {
   thread.tracee.load_registers();
   thread.last_call = thread.tracee.registers().call();
   if (machine.may_stall) release_changed_code(machine.process_of(thread), thread.tracee);
-  if (take_followed_write(machine, thread)) return StopKind::quiet_call;
+  if (take_followed_write(machine, thread) || answer_lock_query(machine, thread))
+    return StopKind::quiet_call;
   if (machine.has(quirk::no_process_handles) &&
       thread.tracee.registers().call() == SYS_pidfd_open) {
     thread.tracee.skip_call(-ENOSYS);

@@ -264,6 +264,13 @@ bool replace_open_files(const Machine& original, Machine& copy) {
   std::vector<OpenFile> files = list_open_files(old);
   if (files.empty()) return false;
   if (!clone_all(files, FileCloner(original, copy))) return false;
+  for (ino_t& stream : copy.known_streams) {
+    const std::string end = ":[" + std::to_string(stream) + ']';
+    const auto open = std::find_if(files.begin(), files.end(), [&](const OpenFile& file) {
+      return file.target.ends_with(end);
+    });
+    stream = open != files.end() ? inode_of(open->fresh) : 0;
+  }
   std::optional<std::vector<BatchedCall>> calls;
   for (size_t sent = 0; sent < files.size(); sent += kMostOpenFiles) {
     if (calls && !tracee.call_all(*calls)) return false;

@@ -51,6 +51,7 @@ class Folder {
     bool is_direct = false;        // the program has used it with O_DIRECT
     bool is_dated = false;         // the program has set `modified`, perhaps to 0
     std::optional<mode_t> mode{};  // without the type; by default, that of the real inode
+    uint64_t original = 0;         // the number that a project's file has shown before its adoption
   };
   struct Usage {
     size_t bytes = 0, entries = 0;

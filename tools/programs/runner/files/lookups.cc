@@ -19,6 +19,7 @@
 #include "tools/programs/runner/files/disk_errors.h"
 #include "tools/programs/runner/files/hidden_paths.h"
 #include "tools/programs/runner/files/host_files.h"
+#include "tools/programs/runner/files/modes.h"
 #include "tools/programs/runner/files/paths.h"
 #include "tools/programs/runner/files/unnamed_files.h"
 #include "tools/programs/runner/handlers.h"
@@ -34,13 +35,37 @@ timespec as_file_time(int64_t time) {
   return {(time - fraction) / kSecond, fraction};
 }
 
-// A host's file keeps its inode, which loaders compare, and its modification time, on which
-// Python's caches depend.
+// Programs compare inodes to learn whether two files are one, so each file needs its own. The
+// project shares the device of the node's folder, or `find -xdev` would omit it.
+void hide_real_inode(Machine& machine, const Place& place, struct stat& status) {
+  constexpr uint64_t kFirstStream = 1 << 30;  // above those of simulated sockets
+  if (place.area == Place::Area::device && (S_ISFIFO(status.st_mode) || S_ISSOCK(status.st_mode))) {
+    if (place.socket_inode != 0) return;
+    std::vector<ino_t>& known = machine.known_streams;
+    const size_t index = std::find(known.begin(), known.end(), place.status.st_ino) - known.begin();
+    if (index == known.size()) known.push_back(place.status.st_ino);
+    status.st_ino = kFirstStream + index;
+    return;
+  }
+  if (place.text || place.path.starts_with("/memfd:") || is_within(place.path, "/proc")) {
+    status.st_dev = makedev(0, 2);
+    if (!S_ISDIR(status.st_mode)) status.st_ino = 1;  // an open one has lost its path
+    return;
+  }
+  const std::string path = path_in_node(machine.mounts, path_on_host(machine.mounts, place.path));
+  status.st_dev = makedev(0, is_in_project_view(machine, path) ? 1 : 4);
+  status.st_ino = inode_of_path(path);
+  status.st_nlink = 1;
+  if (!S_ISLNK(status.st_mode) && is_copied_file(machine.mounts, path))
+    status.st_mode &= ~(S_IWGRP | S_IWOTH);  // the usual umasks differ in these
+}
+
+// A host's file keeps its modification time, on which Python's caches depend.
 struct stat visible_status(Machine& machine, const Place& place) {
   struct stat status = place.status;
   const bool is_stable =
       place.is_on_host() && !is_within(place.path, "/proc") && !is_within(place.path, "/sys");
-  const Folder::Inode* own = place.area == Place::Area::own ? machine.folder.find(status) : nullptr;
+  const Folder::Inode* own = place.is_on_host() ? nullptr : machine.folder.find(status);
   if (!is_stable || !S_ISREG(status.st_mode) ||
       is_copied_file(machine.mounts, path_in_node(machine.mounts, place.path))) {
     status.st_mtim = as_file_time(own != nullptr ? own->modification_time() : MachineClock::kDate);
@@ -51,6 +76,10 @@ struct stat visible_status(Machine& machine, const Place& place) {
     status.st_ino = own != nullptr ? own->number : 1;
     if (S_ISSOCK(status.st_mode) && place.socket_inode != 0) status.st_ino = place.socket_inode;
     if (place.text && S_ISDIR(status.st_mode)) status.st_ino = hash_of_text(place.path) >> 33;
+  }
+  if (!machine.has(quirk::sorted_folders)) {
+    if (own == nullptr) hide_real_inode(machine, place, status);
+    if (own != nullptr && own->original != 0) status.st_ino = own->original;
   }
   if (S_ISDIR(status.st_mode)) {
     status.st_size = kBlockSize;
@@ -74,10 +103,25 @@ bool is_withheld(Machine& machine, const std::string& seen) {
   return !machine.host_tmp.shows(path);
 }
 
-// Returns the entries in descending order of their names.
+// As on ext4, one hash orders the names of all folders. Installed software keeps the sorted order,
+// because a test is not to blame for it.
+void order_by_hash(Machine& machine, const Place& directory, std::vector<DirectoryEntry>& listing) {
+  const bool varies = directory.area == Place::Area::own ||
+                      directory.area == Place::Area::project ||
+                      is_copied_file(machine.mounts, directory.path);
+  if (!varies || !machine.folder_order) return;
+  machine.has_shown_folder_order = true;
+  std::multimap<uint64_t, DirectoryEntry> by_hash;
+  for (const DirectoryEntry& entry : listing)
+    by_hash.emplace(SplitMix(*machine.folder_order ^ hash_of_text(entry.name)).next(), entry);
+  listing.clear();
+  for (auto& [hash, entry] : by_hash) listing.push_back(std::move(entry));
+}
+
 std::vector<DirectoryEntry> list_directory(Call& call, int number) {
   std::map<std::string, DirectoryEntry> entries;
-  const auto add_all = [&](Place place) {
+  const auto add_all = [&](const Place& place) {
+    Place entry = place;
     const bool is_own = place.area == Place::Area::own;
     const HiddenPaths* hidden = is_own ? nullptr : call.machine.isolation.hidden.get();
     const auto folder = hidden != nullptr ? hidden->parent(place.real) : HiddenPaths::Parent{};
@@ -89,9 +133,10 @@ std::vector<DirectoryEntry> list_directory(Call& call, int number) {
       // Scratch folders and the host's processes come and go.
       if (place.area == Place::Area::borrowed && name.starts_with("ordain-")) continue;
       if (lists_processes && name != "self") continue;
-      if (lstat((place.real + "/" + name).c_str(), &place.status) != 0) continue;
-      if (hidden != nullptr && hidden->hides(folder, name, place.status)) continue;
-      const struct stat status = visible_status(call.machine, place);
+      if (lstat((place.real + "/" + name).c_str(), &entry.status) != 0) continue;
+      if (hidden != nullptr && hidden->hides(folder, name, entry.status)) continue;
+      entry.path.assign(place.path).append(place.path == "/" ? "" : "/").append(name);
+      const struct stat status = visible_status(call.machine, entry);
       entries.try_emplace(name,
                           DirectoryEntry{name, status.st_ino, uint8_t(IFTODT(status.st_mode))});
     }
@@ -116,10 +161,11 @@ std::vector<DirectoryEntry> list_directory(Call& call, int number) {
              .real = path_on_host(call.machine.mounts, overlay->second)});
   }
   std::vector<DirectoryEntry> listing;
-  for (auto next = entries.rbegin(); next != entries.rend(); ++next)
-    listing.push_back(next->second);
-  listing.push_back({"..", 1, DT_DIR});
-  listing.push_back({".", visible_status(call.machine, directory).st_ino, DT_DIR});
+  listing.reserve(entries.size() + 2);
+  for (auto& [name, entry] : entries) listing.push_back(std::move(entry));
+  order_by_hash(call.machine, directory, listing);
+  listing.insert(listing.begin(), {{".", visible_status(call.machine, directory).st_ino, DT_DIR},
+                                   {"..", 1, DT_DIR}});
   return listing;
 }
 
@@ -185,6 +231,7 @@ Outcome answer_access(Call& call, const Place& place, int mode) {
   if (place.path == kAssertionFolder && !call.machine.has(quirk::harmless_probes_refused))
     return call.answer(0);
   if ((mode & W_OK) != 0 && place.area == Place::Area::outside) return call.answer(-EROFS);
+  if (mode_refuses(call, place, mode)) return call.answer(-EACCES);
   if (place.area == Place::Area::project) mode &= ~W_OK;
   if (place.text) return call.answer((mode & X_OK & ~place.status.st_mode) != 0 ? -EACCES : 0);
   return call.answer(S_ISLNK(place.status.st_mode) ? 0
@@ -204,19 +251,23 @@ Outcome answer_readlink(Call& call, int directory, size_t path) {
 Outcome change_directory(Call& call, const Place& place) {
   if (const int error = place.error_if_missing()) return call.answer(-error);
   if (!S_ISDIR(place.status.st_mode)) return call.answer(-ENOTDIR);
+  if (mode_refuses(call, place, X_OK)) return call.answer(-EACCES);
   call.process.directory = place.path;
   return call.answer(0);
 }
 
 Outcome answer_getcwd(Call& call) {
+  if (call.process.directory.ends_with(kDeleted) && !locate(call, call.process.directory).exists)
+    return call.answer(-ENOENT);
   const std::string path = call.process.directory + '\0';
   if (path.size() > call.arguments[1]) return call.answer(-ERANGE);
   const bool stored = call.tracee.write(call.arguments[0], path);
   return call.answer(stored ? static_cast<long>(path.size()) : -EFAULT);
 }
 
-// The real offset only says whether reading has begun, so that rewinddir() works.
+// The real offset counts the entries that have been read, so that rewinddir() and seekdir() work.
 Outcome read_directory(Call& call) {
+  constexpr off_t kEnd = INT32_MAX - 1;
   const int number = call.integer(0);
   const Descriptor file = call.process.file(number);
   struct stat status {};
@@ -224,21 +275,22 @@ Outcome read_directory(Call& call) {
   if (!S_ISDIR(status.st_mode) && !simulated_directory(link_target(file.link())))
     return call.pass();
   std::vector<DirectoryEntry>& listing = call.process.listings[number];
-  if (lseek(file.get(), 0, SEEK_CUR) == 0) {
-    listing = list_directory(call, number);
-    lseek(file.get(), 1, SEEK_SET);
-  }
+  off_t next = lseek(file.get(), 0, SEEK_CUR);
+  if (next < 0) return call.answer(-EBADF);  // it has O_PATH
+  if (next == 0 || (listing.empty() && next != kEnd)) listing = list_directory(call, number);
   std::string records;
-  for (; !listing.empty(); listing.pop_back()) {
-    const DirectoryEntry& entry = listing.back();
-    dirent64 record{entry.inode, 1, 0, entry.type, {}};
+  for (; next < std::ssize(listing); ++next) {
+    const DirectoryEntry& entry = listing[next];
+    dirent64 record{entry.inode, next + 1, 0, entry.type, {}};
     record.d_reclen = (offsetof(dirent64, d_name) + entry.name.size() + 8) / 8 * 8;
     if (records.size() + record.d_reclen > static_cast<uint32_t>(call.arguments[2])) break;
     const size_t start = records.size();
     records.append(reinterpret_cast<const char*>(&record), offsetof(dirent64, d_name));
     records.append(entry.name).resize(start + record.d_reclen);
   }
-  if (records.empty() && !listing.empty()) return call.answer(-EINVAL);
+  if (records.empty() && next < std::ssize(listing)) return call.answer(-EINVAL);
+  if (next >= std::ssize(listing)) call.process.listings.erase(number);
+  lseek(file.get(), call.process.listings.contains(number) ? next : kEnd, SEEK_SET);
   const bool stored = call.tracee.write(call.arguments[1], records);
   return call.answer(stored ? static_cast<long>(records.size()) : -EFAULT);
 }

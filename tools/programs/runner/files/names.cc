@@ -1,8 +1,4 @@
 // Calls that open files or change names and attributes. Only the node's folder can be changed.
-//
-// The owner always keeps the permission to read and write. The runner can then copy and remove
-// every file, and a program behaves the same for root as for other users. A lone command's stat()
-// still shows the mode that the command has set.
 #include <fcntl.h>
 #include <linux/seccomp.h>
 #include <sys/mman.h>
@@ -21,6 +17,7 @@
 #include "tools/programs/runner/files/disk_errors.h"
 #include "tools/programs/runner/files/durability.h"
 #include "tools/programs/runner/files/host_files.h"
+#include "tools/programs/runner/files/modes.h"
 #include "tools/programs/runner/files/paths.h"
 #include "tools/programs/runner/files/process_files.h"
 #include "tools/programs/runner/files/unnamed_files.h"
@@ -30,7 +27,7 @@
 namespace ordain::runner {
 namespace {
 
-constexpr mode_t kOwnerMayEdit = S_IRUSR | S_IWUSR;
+constexpr mode_t kOwnerMayEdit = S_IRUSR | S_IWUSR;  // see modes.h
 
 Outcome refuse_change(Call& call, const Place& place) {
   const bool is_cache = place.path.find("/__pycache__") != place.path.npos ||
@@ -47,6 +44,8 @@ Outcome refuse_change(Call& call, const Place& place) {
 // These two return nothing if the change may go ahead, and otherwise settle the call.
 std::optional<Outcome> check_change(Call& call, Place& place) {
   if (const int error = place.error_if_missing()) return call.answer(-error);
+  if (place.area == Place::Area::device && place.status.st_nlink == 0)
+    return call.answer(-ENOENT);  // a removed file, through /proc/self/fd
   adopt(call, place);
   if (place.area != Place::Area::own) return refuse_change(call, place);
   return std::nullopt;
@@ -55,6 +54,7 @@ std::optional<Outcome> check_change(Call& call, Place& place) {
 // Also makes `place` the name in the folder, where it may shadow a borrowed file.
 std::optional<Outcome> check_creation(Call& call, Place& place) {
   if (place.error != 0 && place.area != Place::Area::hidden) return call.answer(-place.error);
+  if (!place.exists && folder_refuses(call, place)) return call.answer(-EACCES);
   adopt(call, place);
   if (place.area == Place::Area::borrowed) place.exists = false;
   if (place.area != Place::Area::own && place.area != Place::Area::borrowed) {
@@ -73,12 +73,15 @@ bool has_exact_file_status(const Machine& machine) {
   return machine.is_lone_command && !machine.has(quirk::inexact_file_status);
 }
 
+bool has_exact_modes(const Machine& machine) {
+  return has_exact_file_status(machine) || !machine.has(quirk::sorted_folders);
+}
+
 Outcome answer_created(Call& call, const Place& place, long result,
                        std::optional<mode_t> mode = {}) {
   if (result >= 0) {
     Folder::Inode& inode = call.machine.folder.note_created(place.real, call.machine.clock.wall());
-    if (mode && has_exact_file_status(call.machine))
-      inode.mode = *mode & ALLPERMS & ~call.process.umask;
+    if (mode && has_exact_modes(call.machine)) inode.mode = *mode & ALLPERMS & ~call.process.umask;
     call.machine.note_growth({.entries = 1});
   }
   return call.answer(result);
@@ -158,7 +161,8 @@ void copy_borrowed_file(Call& call, Place& place, int flags) {
 
 Outcome open_to_change(Call& call, Place place, int flags, mode_t mode) {
   const bool creates = (flags & O_CREAT) != 0;
-  if (creates && place.has_final_slash && place.error == 0) return call.answer(-EISDIR);
+  if (creates && place.has_final_slash && (place.error == 0 || place.exists))
+    return call.answer(-EISDIR);
   if (const auto real = real_thread_name_file(call, place)) {
     return call.answer(open_in_program(call, {.real = *real}, flags, mode));
   }
@@ -231,6 +235,7 @@ void note_renamed(Call& call, const Place& from, const Place& to, unsigned flags
   Folder& folder = call.machine.folder;
   const uint64_t inode = folder.number_of(from.status);
   note_name_removed(call, from);
+  move_working_directories(call.machine, from.path, to.path, (flags & RENAME_EXCHANGE) != 0);
   if (to.exists) report_stores(call.machine, inode);  // they reach the disk before the rename
   folder.report(
       {.kind = (flags & RENAME_EXCHANGE) != 0 ? FileChangeKind::exchange : FileChangeKind::rename,
@@ -290,6 +295,7 @@ Outcome open_file(Call& call, int directory, uint64_t path, int flags, mode_t mo
   const bool keeps_link = is_exclusive || (flags & O_NOFOLLOW) != 0;
   const Place place = resolve(call, directory, path, keeps_link ? Links::keep_last : Links::follow);
   if (is_temporary) return open_temporary_file(call, place, flags, mode);
+  if (refuses_open(call, place, flags)) return call.answer(-EACCES);
   if (call.machine.is_lone_command && place.path == "/dev/ptmx")
     call.machine.refuse("opening /dev/ptmx", "there are no pseudo-terminals");
   if (place.area == Place::Area::own && place.error_if_missing() == 0 && (flags & O_PATH) == 0 &&
@@ -367,6 +373,8 @@ Outcome make_symlink(Call& call, Place place) {
 }
 
 Outcome remove_name(Call& call, Place place, int flags) {
+  if (flags == AT_REMOVEDIR && place.error_as_name != 0) return call.answer(-place.error_as_name);
+  if (place.exists && folder_refuses(call, place)) return call.answer(-EACCES);
   // An attempt to remove /var/lib must not copy it.
   if (flags == AT_REMOVEDIR && is_in_data_folder(call.machine, place.path) &&
       S_ISDIR(place.status.st_mode) && shows_entry_of(call, place, place.path)) {
@@ -380,8 +388,10 @@ Outcome remove_name(Call& call, Place place, int flags) {
   if (const auto settled = check_change(call, place)) return *settled;
   if (is_mount_point(place)) return call.answer(-EBUSY);
   const long result = remove_own_name(call.machine.folder, place.inner, flags);
-  if (result == 0) note_name_removed(call, place);
-  return call.answer(result);
+  if (result != 0) return call.answer(result);
+  note_name_removed(call, place);
+  move_working_directories(call.machine, place.path, place.path + std::string(kDeleted));
+  return call.answer(0);
 }
 
 Outcome rename_or_link(Call& call, Place from, Place to, unsigned flags) {
@@ -392,6 +402,12 @@ Outcome rename_or_link(Call& call, Place from, Place to, unsigned flags) {
   if (!links && from.error == 0 && (to.error == ENOTDIR || to.error == ELOOP)) {
     return call.answer(-to.error);
   }
+  const bool renames = !links && !is_first_name && from.exists;
+  if (const int error = from.error_as_name != 0 ? from.error_as_name : to.error_as_name;
+      renames && error != 0)
+    return call.answer(error == ENOTDIR ? -ENOTDIR : -EBUSY);
+  if (renames && (folder_refuses(call, from) || folder_refuses(call, to)))
+    return call.answer(-EACCES);
   if (const auto settled = check_change(call, from)) return *settled;
   if (const auto settled = check_creation(call, to)) return *settled;
   if (is_mount_point(from) || is_mount_point(to)) return call.answer(-EBUSY);
@@ -421,7 +437,7 @@ Outcome change_mode(Call& call, Place place, mode_t mode) {
   if (chmod(place.real.c_str(), real) != 0) return call.answer(-errno);
   Folder& folder = call.machine.folder;
   if (Folder::Inode* inode = folder.find(place.status);
-      inode != nullptr && has_exact_file_status(call.machine))
+      inode != nullptr && has_exact_modes(call.machine))
     inode->mode = mode & ALLPERMS;
   folder.report({FileChangeKind::chmod, (place.status.st_mode & S_IFMT) | real,
                  folder.number_of(place.status)});
@@ -464,6 +480,7 @@ Outcome change_times(Call& call, Place place, uint64_t times) {
 }
 
 Outcome truncate_file(Call& call, Place place) {
+  if (refuses_open(call, place, O_WRONLY)) return call.answer(-EACCES);
   if (const auto settled = check_change(call, place)) return *settled;
   const long result =
       call.tracee.call(SYS_truncate, {call.tracee.stage(place.real), call.arguments[1]});
@@ -473,13 +490,6 @@ Outcome truncate_file(Call& call, Place place) {
     folder.note_resized(place.status, call.arguments[1]);
   }
   return call.answer(result);
-}
-
-Outcome set_umask(Call& call) {
-  const mode_t before = call.process.umask;
-  call.process.umask = call.integer(0) & ACCESSPERMS;
-  call.tracee.call(SYS_umask, {call.process.umask & ~S_IRWXU});
-  return call.answer(before);
 }
 
 }  // namespace ordain::runner

@@ -13,6 +13,7 @@
 #include "tools/programs/runner/files/assertion_file.h"
 #include "tools/programs/runner/files/hidden_paths.h"
 #include "tools/programs/runner/files/host_files.h"
+#include "tools/programs/runner/files/modes.h"
 #include "tools/programs/runner/files/process_files.h"
 #include "tools/programs/runner/time/query_loops.h"
 
@@ -121,12 +122,27 @@ Place locate_mounted(Machine& machine, const std::string& path) {
   return is_writable ? borrow_mounted(machine, std::move(place)) : place;
 }
 
-std::string maps_as_seen(const Mounts& mounts, const Process& process) {
+std::string as_seen(const Machine& machine, const std::string& real) {
+  if (const auto directory = simulated_directory(real)) return *directory;
+  if (is_within(real, "/proc") && real.ends_with("/maps")) return "/proc/self/maps";
+  const std::optional<std::string> inner = machine.folder.inner_path(real);
+  if (!inner) return path_in_node(machine.mounts, real);
+  return own_path_as_seen(machine, *inner);
+}
+
+// A line is like "7f00-7f10 r--p 00000000 fe:00 12      /path".
+std::string maps_as_seen(const Machine& machine, const Process& process) {
   std::istringstream lines(contents_of(proc_entry(process.real, "maps")));
   std::string out;
   for (std::string line; std::getline(lines, line);) {
     const size_t name = std::min(line.find('/'), line.size());
-    out += line.substr(0, name) + path_in_node(mounts, line.substr(name)) + '\n';
+    if (name == line.size() || machine.has(quirk::sorted_folders)) {
+      out += line.substr(0, name) + path_in_node(machine.mounts, line.substr(name)) + '\n';
+      continue;
+    }
+    const std::string path = as_seen(machine, line.substr(name));
+    out += line.substr(0, line.rfind(' ', line.find(':'))) + " 00:04 " +
+           std::to_string(inode_of_path(path)) + ' ' + path + '\n';
   }
   return out;
 }
@@ -136,8 +152,9 @@ Place locate_in_process(const Call& call, const std::string& path, const Process
   if (in.process == nullptr) return place;
   if (const auto file = process_file(call.machine, in)) return simulated_place(path, *file);
   if (in.process->status) return place;
-  if (in.rest == "/maps" && !call.machine.mounts.empty())
-    return simulated_place(path, {maps_as_seen(call.machine.mounts, *in.process)});
+  const bool has_real_maps = call.machine.mounts.empty() && call.machine.has(quirk::sorted_folders);
+  if (in.rest == "/maps" && !has_real_maps)
+    return simulated_place(path, {maps_as_seen(call.machine, *in.process)});
   if (in.rest == "/exe" || in.rest == "/maps" || in.descriptor() >= 0) {
     look_up(place, proc_entry(in.process->real, in.rest.substr(1)));
     place.socket_inode = socket_inode(call.machine, *in.process, in.descriptor());
@@ -145,14 +162,6 @@ Place locate_in_process(const Call& call, const std::string& path, const Process
     place.area = Area::hidden;
   }
   return place;
-}
-
-std::string as_seen(const Machine& machine, const std::string& real) {
-  if (const auto directory = simulated_directory(real)) return *directory;
-  if (is_within(real, "/proc") && real.ends_with("/maps")) return "/proc/self/maps";
-  const std::optional<std::string> inner = machine.folder.inner_path(real);
-  if (!inner) return path_in_node(machine.mounts, real);
-  return own_path_as_seen(machine, *inner);
 }
 
 // Pushes the names of a path on a stack, so that the first one is on top.
@@ -187,12 +196,20 @@ Place open_stream(Place link) {
   return link;
 }
 
+bool leads_to_removed_file(Machine& machine, const Place& link) {
+  struct stat file {};
+  return !machine.has(quirk::sorted_folders) && stat(link.real.c_str(), &file) == 0 &&
+         S_ISREG(file.st_mode) && file.st_nlink == 0 && machine.folder.find(file) != nullptr;
+}
+
 std::string with_names(std::string path, const std::vector<std::string>& stack) {
   for (auto name = stack.rbegin(); name != stack.rend(); ++name) path += "/" + *name;
   return path;
 }
 
-Place walk_path(Call& call, const std::string& path, Links links, bool is_direct) {
+// `path` begins with `base`, the folder of a relative path. Those above it need no permission.
+Place walk_path(Call& call, const std::string& path, Links links, bool is_direct,
+                const std::string& base) {
   constexpr int kMostLinks = 40;
   std::vector<std::string> names;
   push_names(path, names);
@@ -215,7 +232,9 @@ Place walk_path(Call& call, const std::string& path, Links links, bool is_direct
       if (++followed > kMostLinks) return {.error = ELOOP};
       const std::string target = read_link(call, place);
       const bool is_descriptor = is_within(at, "/proc") && !place.text;
-      if (is_descriptor && !target.starts_with('/') && is_last) return open_stream(place);
+      if (is_descriptor && is_last &&
+          (!target.starts_with('/') || leads_to_removed_file(call.machine, place)))
+        return open_stream(place);
       if (place.area != Area::own && !is_within(at, "/proc"))
         call.machine.host_tmp.show_paths_in(target);
       push_names(target + (target.ends_with('/') ? "." : ""), names);
@@ -228,6 +247,8 @@ Place walk_path(Call& call, const std::string& path, Links links, bool is_direct
       place.exists = false;
       return place;
     }
+    if (mode_refuses(call, place, X_OK) && (at == base || !is_within(base, at)))
+      return {.error = EACCES};
     if (is_direct && place.area == Area::outside) call.machine.host_directories.insert(at);
   }
   return locate(call, at);
@@ -284,11 +305,22 @@ Place resolve(Call& call, int directory, uint64_t address, Links links) {
         directory == AT_FDCWD ? call.process.directory : as_seen(call.machine, link_target(link));
     if (!base.starts_with('/')) return {.error = base.empty() ? EBADF : ENOTDIR};
   }
-  Place place = walk_path(call, base + "/" + *path, links, base.empty());
+  std::string whole = base + "/" + *path;
+  if (base.ends_with(kDeleted) && is_within(*path, "..") &&
+      !call.machine.has(quirk::sorted_folders))
+    whole = base.substr(0, base.rfind('/')) + "/" + path->substr(1);  // its parent remains
+  Place place = walk_path(call, whole, links, base.empty(), base);
   place.has_final_slash = path->ends_with('/') && !call.machine.has(quirk::coarse_file_metadata);
   const bool needs_directory = path->ends_with('/') && place.exists;
-  if (needs_directory && S_ISLNK(place.status.st_mode)) {
-    place = walk_path(call, base + "/" + *path, Links::follow, false);
+  const bool passes_link = needs_directory && S_ISLNK(place.status.st_mode);
+  if (passes_link) place = walk_path(call, whole, Links::follow, false, base);
+  if (place.exists && S_ISDIR(place.status.st_mode) && !call.machine.has(quirk::sorted_folders)) {
+    const std::string_view last =
+        after_last_slash(std::string_view(*path).substr(0, path->find_last_not_of('/') + 1));
+    place.error_as_name = last == "."    ? EINVAL
+                          : last == ".." ? ENOTEMPTY
+                          : passes_link  ? ENOTDIR
+                                         : 0;
   }
   if (needs_directory && place.exists && !S_ISDIR(place.status.st_mode)) place.error = ENOTDIR;
   if (place.exists || place.area == Area::own) note_query(call, *path);
@@ -300,7 +332,8 @@ Place resolve(Call& call, int directory, uint64_t address, Links links) {
 }
 
 Place place_of_descriptor(Call& call, int number) {
-  if (number == AT_FDCWD) return walk_path(call, call.process.directory, Links::follow, false);
+  if (const std::string& own = call.process.directory; number == AT_FDCWD)
+    return walk_path(call, own, Links::follow, false, own);
   Place place{.real = proc_entry(call.process.real, "fd/" + std::to_string(number))};
   place.exists = stat(place.real.c_str(), &place.status) == 0;
   if (!place.exists) return {.error = EBADF};
@@ -342,6 +375,24 @@ std::string read_link(const Call& call, const Place& place) {
   if (target.starts_with('/')) return as_seen(call.machine, target);
   const uint64_t inode = std::max<uint64_t>(place.socket_inode, 1);  // never the real one
   return target.substr(0, target.find(':')) + ":[" + std::to_string(inode) + "]";
+}
+
+// JavaScript's numbers have only 53 bits.
+uint64_t inode_of_path(const std::string& path) {
+  return (uint64_t{1} << 32) + (SplitMix(hash_of_text(path)).next() >> 12);
+}
+
+void move_working_directories(Machine& machine, const std::string& from, const std::string& to,
+                              bool exchanges) {
+  if (machine.has(quirk::sorted_folders) || from == to) return;
+  for (auto& [id, process] : machine.processes) {
+    std::string& path = process.directory;
+    if (is_within(path, from)) {
+      path.replace(0, from.size(), to);
+    } else if (is_within(path, to)) {
+      path.replace(0, to.size(), exchanges ? from : to + std::string(kDeleted));
+    }
+  }
 }
 
 void note_opened(Machine& machine, const Place& place) {

@@ -42,6 +42,8 @@ struct Place {
   struct stat status {};
   std::optional<std::string> text{};  // of a file of host_files.h, which has no real path
   bool has_final_slash = false;
+  // What rmdir() answers if the path ends with ".", ".." or a link and a slash, and so is no name.
+  int error_as_name = 0;
   uint64_t socket_inode = 0;  // of a simulated socket
 };
 
@@ -60,6 +62,14 @@ Place resolve_at(Call& call, int directory, uint64_t address, int at_flags);
 std::string own_path_as_seen(const Machine& machine, const std::string& inner);
 // Returns the target of the link at `place`, as the program sees it.
 std::string read_link(const Call& call, const Place& place);
+// Returns the number of a host's file, which is above those of the node's own.
+uint64_t inode_of_path(const std::string& path);
+
+// The end of the path of an open file or a working directory that has been removed, as in /proc.
+inline constexpr std::string_view kDeleted = " (deleted)";
+// Lets the working directories within `from` follow it, and for an exchange those within `to`.
+void move_working_directories(Machine& machine, const std::string& from, const std::string& to,
+                              bool exchanges = false);
 
 // Record a file for files_opened(), if it is a readable, regular file outside the folder.
 void note_opened(Machine& machine, const Place& place);

@@ -17,6 +17,10 @@ void adopt_entry(Call& call, const Place& place) {
   std::string data = S_ISLNK(mode) ? read_link(call, place) : "";
   if (S_ISREG(mode)) data = contents_of(place.real, machine.limits.disk_bytes_per_step + 1);
   machine.folder.adopt(place.inner, mode, data);
+  // Only a lone command is sure to keep the number, because no disk stores it.
+  if (struct stat copy{};
+      machine.is_lone_command && lstat(machine.folder.real_path(place.inner).c_str(), &copy) == 0)
+    machine.folder.find(copy)->original = inode_of_path(place.path);
   machine.project.adopted.insert(place.inner.substr(1));
   machine.note_growth({data.size(), 1});
 }

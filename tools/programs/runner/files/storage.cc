@@ -14,16 +14,21 @@
 #include "tools/programs/runner/files/process_files.h"
 #include "tools/programs/runner/files/sparse_files.h"
 #include "tools/programs/runner/handlers.h"
+#include "tools/programs/runner/processes/signals.h"
 #include "tools/programs/runner/time/query_loops.h"
 
 namespace ordain::runner {
 namespace {
 
+Outcome nap_until_unlocked(Call& call) {
+  return has_deliverable_signal(call.thread) ? call.interrupt() : call.nap();
+}
+
 // Tries a lock without blocking, and again after a nap.
 Outcome wait_for_lock(Call& call, uint64_t nonblocking_command) {
   const long result =
       call.tracee.call(call.number, {call.arguments[0], nonblocking_command, call.arguments[2]});
-  return result == -EAGAIN || result == -EACCES ? call.nap() : call.answer(result);
+  return result == -EAGAIN || result == -EACCES ? nap_until_unlocked(call) : call.answer(result);
 }
 
 // Whether a pipe may grow depends on the host. Programs expect EPERM, as above the system's limit.
@@ -56,7 +61,7 @@ Outcome lock_host_file(Call& call) {
   for (const HostFileLock& lock : call.machine.host_locks) {
     if (lock.file.identity() != file.identity() || (!lock.is_exclusive && kind == LOCK_SH))
       continue;
-    return kind == call.integer(1) ? call.nap() : call.answer(-EWOULDBLOCK);
+    return kind == call.integer(1) ? nap_until_unlocked(call) : call.answer(-EWOULDBLOCK);
   }
   call.machine.host_locks.push_back({file, kind == LOCK_EX});
   return call.answer(0);
@@ -119,6 +124,30 @@ Outcome lock_file(Call& call) {
   if (place.exists && place.area == Place::Area::outside) return lock_host_file(call);
   if ((call.integer(1) & LOCK_NB) != 0) return call.pass();
   return wait_for_lock(call, call.arguments[1] | LOCK_NB);
+}
+
+// The kernel names the owner by its real id. A lock of another node or of the host does not count.
+bool answer_lock_query(Machine& machine, Thread& thread) {
+  if (thread.last_call != SYS_fcntl) return false;
+  Tracee& tracee = thread.tracee;
+  const Tracee::Arguments request = tracee.registers().arguments();
+  if (const int command = static_cast<int>(request[1]);
+      command != F_GETLK && command != F_OFD_GETLK)
+    return false;
+  auto seen = tracee.get<struct flock>(request[2]);
+  const long result = tracee.call(SYS_fcntl, request);
+  const auto found = tracee.get<struct flock>(request[2]);
+  if (result == 0 && found.l_type != F_UNLCK && found.l_pid >= 0) {
+    seen.l_type = F_UNLCK;
+    for (const auto& [id, process] : machine.processes) {
+      if (process.status || process.real != found.l_pid) continue;
+      seen = found;
+      seen.l_pid = id;
+    }
+    tracee.put(request[2], seen);
+  }
+  tracee.skip_call(result);
+  return true;
 }
 
 // The filter passes the harmless commands.

@@ -13,6 +13,7 @@
 
 #include "sim/base/quirks/runner.h"
 #include "sim/core/machine_assert.h"
+#include "tools/programs/runner/files/modes.h"
 #include "tools/programs/runner/files/paths.h"
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/processes/futexes.h"
@@ -286,6 +287,7 @@ Outcome execute(Call& call) {
   Machine& machine = call.machine;
   const Place place = resolve(call, AT_FDCWD, call.arguments[0], Links::follow);
   if (const int error = place.error_if_missing()) return call.answer(-error);
+  if (mode_refuses(call, place, X_OK)) return call.answer(-EACCES);
   if (is_moved_script(call, place)) return execute_interpreter(call, place);
   // The runner could not trace a program that it cannot read.
   if (!S_ISREG(place.status.st_mode) || access(place.real.c_str(), R_OK | X_OK) != 0) {

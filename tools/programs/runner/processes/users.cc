@@ -1,6 +1,6 @@
 // Calls that read and change a process's user, which starts as root.
 //
-// A user is only a number that the process reads back. It changes no permission.
+// A user is a number that the process reads back. Modes apply to all but root; see files/modes.h.
 #include <linux/capability.h>
 
 #include "tools/programs/runner/handlers.h"
