@@ -35,7 +35,7 @@ class Probes(Project):
 
     def compare(self, source):
         program = self.folder / "probes"
-        subprocess.check_call(["gcc", "-pthread", source, "-o", program])
+        subprocess.check_call(["gcc", "-D_GNU_SOURCE", "-pthread", source, "-o", program])
         with tempfile.TemporaryDirectory() as folder:
             native = by_probe(subprocess.check_output(
                 [program], cwd=folder, stdin=subprocess.DEVNULL, text=True).splitlines())
