@@ -250,17 +250,10 @@ class Date(Project):
         report = self.ordain("test --date now -- sh -c 'date +%s; false'", 1)
         printed = re.search(r"\n  (\d+)\n", report)
         self.assertGreater(int(printed[1]), before)
-        self.assertIn(f"--date {row(report, 'date')} ", row(report, "next"))
+        self.assertRegex(row(report, "next"), r"--date \d")
         self.assertIn(printed[0], self.ordain(row(report, "reproduce")))
         result = self.ordain("test --date now --runs 2 -j 1 --format json -- false", 1)
         self.assertRegex(json.loads(result)["failures"][0]["seed_command"], r"--date \d")
-
-    def test_a_command_that_always_fails_gets_the_silent_differences(self):
-        report = self.ordain("test --runs 2 -j 1 -- sh -c 'date +%F; false'", 1)
-        self.assertIn("\n  " + row(report, "date").split(";")[0] + "\n", report)
-        self.assertIn("permissions never refuse", report)
-        self.assertIn("priorities", row(report, "machine"))
-        self.assertNotIn("permissions", self.ordain("test --runs 10 -j 1 -- ./flaky 100", 1))
 
     def test_a_server_has_it_after_a_restart(self):
         self.write("Procfile", "db: date +year=%Y; exec sleep 999\nclient: sleep 9\n")

@@ -21,6 +21,9 @@ inline constexpr Quirk lone_job_is_batch_job = ended_by("0.13");
 inline constexpr Quirk failing_tests_unread = ended_by("0.14");
 // `go test` gets no test flags from GOFLAGS, and fails at the time limit whatever its -timeout is.
 inline constexpr Quirk go_settings_unread = ended_by("0.14");
+// A lone command inherits only PATH, and gets PYTHONUSERBASE if the caller has ~/.local/lib.
+// `cargo test` gets no build, and the refusals of its locks are reported.
+inline constexpr Quirk only_path_inherited = ended_by("0.15");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)

@@ -21,6 +21,7 @@
 #include "tools/programs/clusters/builds/go_tests.h"
 #include "tools/programs/clusters/builds/native_build.h"
 #include "tools/programs/clusters/builds/packages.h"
+#include "tools/programs/clusters/caller_variables.h"
 #include "tools/programs/clusters/commands.h"
 #include "tools/programs/clusters/fixed_paths.h"
 #include "tools/programs/clusters/init_command.h"
@@ -342,6 +343,10 @@ programs::BoundCluster bind_file(const std::shared_ptr<ClusterFile>& file,
   file->saved_folder = saved.folder;
   check_placeholders(*file);
   fetch_packages(*file, saved);
+  if (file->is_lone_command() && !saved.rules.has(quirk::only_path_inherited)) {
+    select_caller_variables(*file, saved);
+    add_build_of_cargo_test(*file);
+  }
   std::optional<GoTest> go_test = GoTest::of(*file);
   const auto tool = go_test && file->build_command.empty() ? BuildTool::go : BuildTool::unknown;
   if (go_test) go_test->add_build(*file);

@@ -1,7 +1,6 @@
 #include "tools/programs/clusters/lone_command.h"
 
 #include <algorithm>
-#include <cstdlib>
 #include <filesystem>
 
 #include "protocols/cluster/jobs/lone_command.h"
@@ -9,6 +8,8 @@
 #include "sim/base/json_writer.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "tools/programs/clusters/caller_variables.h"
+#include "tools/programs/clusters/placeholders.h"
 
 namespace ordain::clusters {
 namespace {
@@ -46,14 +47,42 @@ void require_thread_faults(const ClusterFile& file) {
   }
 }
 
-// A test may crash its children on purpose. Its HOME is private, so Python needs a variable to find
-// the packages of `pip install --user`. The role's own variables take precedence.
+// Cargo compares dates, and in a run all files of the project have the same one. It would therefore
+// test outdated binaries after an edit.
+void add_build_of_cargo_test(ClusterFile& file) {
+  if (!file.has_procfile_rules || !file.build_command.empty()) return;
+  const Role& job = file.servers.front();
+  const std::vector<std::string> words = expand(job.command, file, {&job, 1});
+  const auto own_end = std::ranges::find(words, "--");
+  const auto verb = std::find_if(words.begin() + 1, own_end, [](const std::string& word) {
+    return !word.starts_with('+') && !word.starts_with('-');
+  });
+  if (std::filesystem::path(words.front()).filename() != "cargo" || verb == own_end ||
+      !is_listed(*verb, {"test", "t"}))
+    return;
+  const auto add = [&](const std::string& word) {
+    file.build_command.emplace_back(job.command.front()).text = replace_all(word, "{{", "{{{{");
+  };
+  add("env");
+  for (const auto& [name, value] : job.environment) {
+    if (name.starts_with("CARGO_") || name.starts_with("RUST"))
+      add(name + '=' + expand(value, file, {&job, 1}));
+  }
+  for (auto word = words.begin(); word != own_end; ++word) {
+    if (!is_listed(*word, {"--doc", "--no-run"})) add(*word);  // Cargo refuses either here
+  }
+  add("--no-run");
+}
+
+// A test may crash its children on purpose. The role's own variables take precedence.
 void adapt_to_lone_command(const ClusterFile& file, const ProgramStart& how,
                            programs::ProgramCommand& command) {
   namespace fs = std::filesystem;
   command.is_lone_command = true;
   set_free_work(command.limits, how.variant == cluster::kMoreFreeWorkVariant);
   command.environment.insert(command.environment.begin(), "ORDAIN_CHILD_CRASHES=allow");
+  const std::vector<std::string> inherited = caller_variables(file, how.rules);
+  command.environment.insert(command.environment.begin(), inherited.begin(), inherited.end());
   if (file.is_typed_command) {
     command.limits_place =
         R"(a cluster.json with "procfile": "Procfile", write "job: " and the command in that )"
@@ -63,11 +92,6 @@ void adapt_to_lone_command(const ClusterFile& file, const ProgramStart& how,
   command.directory =
       (fs::path(file.folder) / file.start_folder / "").lexically_normal().parent_path();
   command.configuration = file.project + '\n';  // a test may open the paths of its own sources
-  const char* home = std::getenv("HOME");
-  if (std::error_code ignored;
-      home != nullptr && fs::exists(fs::path(home) / ".local/lib", ignored))
-    command.environment.insert(command.environment.begin(),
-                               "PYTHONUSERBASE=" + std::string(home) + "/.local");
 }
 
 }  // namespace ordain::clusters

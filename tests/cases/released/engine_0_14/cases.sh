@@ -54,6 +54,15 @@ case_date() {
   exits 0 "$ORDAIN" replay date.json --quiet --expect-pass -- sh date.sh
 }
 
+# A command's repro keeps its variables.
+case_only_path_inherited() {
+  needs_runner
+  cd quirks/only_path_inherited || exit
+  mkdir -p "$PWD/home/".{local/lib,cargo}
+  HOME=$PWD/home PYTHONPATH=. exits 0 "$ORDAIN" replay repro.json --lenient -- sh test.sh
+  grep -q 'only the user base' stdout
+}
+
 # Each repro of a command with two flaky tests keeps its test, and thus its fingerprint.
 case_failing_tests() {
   needs_runner

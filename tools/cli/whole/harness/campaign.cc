@@ -136,6 +136,7 @@ api::FuzzOutcome TestJob::search(FirstRun& first) {
   api::TestRuns how = test_runs();
   how.time = time_;
   how.repros.on_found = [&](const api::SavedFailure& saved) {
+    try_environment(saved.failure, saved.repro);
     results_->keep();
     if (output.quiet || command.until_failure) return;
     display_.note(report_->while_searching(saved));

@@ -23,6 +23,7 @@
 #include "tools/files/warnings.h"
 #include "tools/process/run_deadline.h"
 #include "tools/programs/aimed_search.h"
+#include "tools/programs/clusters/environment_trial.h"
 #include "tools/programs/failure_evidence.h"
 #include "tools/programs/nemesis.h"
 #include "tools/programs/runner/code/sites.h"
@@ -32,23 +33,18 @@
 namespace ordain::cli {
 namespace {
 
-// Printed commands get the date itself, so that they repeat the run. It is rounded up, because the
-// build may have just issued a certificate.
-void resolve_date(TestCommand& command) {
-  if (command.flags.date != "now") return;
-  const std::time_t next_second = std::time(nullptr) + 1;
-  std::tm parts{};
-  char text[sizeof "2030-01-31T23:59:00Z"] = "";
-  std::strftime(text, sizeof text, "%FT%TZ", gmtime_r(&next_second, &parts));
-  command.flags.date = text;
-  command.given["--date"] = {text};
+// Printed commands get the date itself, so that they repeat the run.
+void give_date(TestCommand& command, const std::string& date) {
+  command.flags.date = date;
+  command.given["--date"] = {date};
 }
 
 programs::TestPlan bind_test(JobOf<TestCommand>& job) {
   TestCommand& command = job.command;
   settle_test_flags(command, job.printer);
   job.bind();
-  resolve_date(command);
+  // It is rounded up, because the build may have just issued a certificate.
+  if (command.flags.date == "now") give_date(command, clusters::date_text(std::time(nullptr) + 1));
   programs::TestPlan out{command.flags, command.settings, job.cluster};
   if (is_seed_token(command.seed.text) && !command.is_campaign()) {
     const SeedToken token = read_seed_token(command.seed.text);
@@ -158,6 +154,13 @@ void TestJob::settle_in_time() {
   }
 }
 
+void TestJob::set_date(const std::string& date) {
+  give_date(command, date);
+  plan_.flags.date = date;
+  scenario_ = plan_.load(registry);
+  settle_scenario();
+}
+
 bool TestJob::is_logged(EventKind kind) const {
   return (kind == EventKind::log && command.log_stderr) ||
          (kind == EventKind::send && command.log_net_send) ||
@@ -165,13 +168,17 @@ bool TestJob::is_logged(EventKind kind) const {
 }
 
 // The command has the options that decide the run.
-CommandLine TestJob::seed_command(const std::string& seed) const {
+CommandLine TestJob::scenario_command() const {
   CommandLine out = suggested_command(registry, "test");
   for (const std::string& flag : command.scenario_flags) {
     if (!command.has(flag)) continue;
     for (const std::string& value : command.given.at(flag)) out = out.with(flag, value);
   }
-  return out.with("--seed", seed);
+  return out;
+}
+
+CommandLine TestJob::seed_command(const std::string& seed) const {
+  return scenario_command().with("--seed", seed);
 }
 
 std::string TestJob::own_command() const {
@@ -262,7 +269,7 @@ Report TestJob::execute() {
   set_deadline("");
   try {
     settle_in_time();
-    return command.is_campaign() ? many_runs() : one_run();
+    return test_in_fitting_environment();
   } catch (const Interrupted&) {
     display_.finish();
     results_->keep();

@@ -46,9 +46,15 @@ class TestJob : public JobOf<TestCommand> {
   RunWatch watch_first_run(FirstRun& first);
   std::string write_index(const api::FuzzOutcome& campaign, const report::TestScope& scope);
 
+  // environment.cc
+  void try_environment(const DistinctFailure& found, const std::string& repro);
+  Report test_in_fitting_environment();
+  Report report_missing(const std::vector<std::string>& variables);
+
   // job.cc
   report::TestScope scope_of(const Evidence& evidence,
                              const std::map<std::string, uint64_t>& probes) const;
+  void set_date(const std::string& date);
   void settle_scenario();
   void settle_in_time();
   void isolate_failed_start();
@@ -60,10 +66,11 @@ class TestJob : public JobOf<TestCommand> {
   Report deliver(Report report, const std::string& json);
   Report report_errors(int status);
   bool is_logged(EventKind kind) const;
+  CommandLine scenario_command() const;
   CommandLine seed_command(const std::string& seed) const;
   std::string own_command() const;  // with the scenario's own seed
 
-  const programs::TestPlan plan_;  // making it binds the program, which may build it
+  programs::TestPlan plan_;  // making it binds the program, which may build it
   const Stopwatch stopwatch_;
   Duration time_ = command.series.time.value_or({});
   Scenario scenario_ = plan_.load(registry);
@@ -81,6 +88,7 @@ class TestJob : public JobOf<TestCommand> {
   std::optional<OutputFile> scenario_file_;
   std::optional<InterruptDeadline> deadline_;
   size_t saved_failures_ = 0;
+  bool has_tried_environment_ = false;
   std::vector<programs::NodeStack> stacks_;  // of the saved failures
 };
 

@@ -19,7 +19,6 @@
 #include "tools/cli/reports/failure_report.h"
 #include "tools/cli/reports/result_line.h"
 #include "tools/cli/run_report.h"
-#include "tools/cli/whole/harness/difference_rows.h"
 #include "tools/cli/whole/harness/report.h"
 #include "tools/files/typed_command.h"
 #include "tools/files/variables.h"
@@ -79,6 +78,11 @@ std::string remark_row(const std::string& remark, const Palette& palette) {
   if (at == remark.npos || remark.compare(at, kRefused.size(), kRefused) != 0)
     return labelled(palette, "warning", remark);
   return labelled(palette, "refused", remark.substr(at + kRefused.size()));
+}
+
+std::string leak_check_row(const std::map<std::string, uint64_t>& probes, const Palette& palette) {
+  if (!probes.contains(cluster::kLeaksUnchecked)) return "";
+  return labelled(palette, "leaks", "not checked, because LeakSanitizer cannot run under Ordain");
 }
 
 // Shrinking has removed the other stalls.
@@ -266,8 +270,6 @@ std::string LoneCommandReport::rows_of_seed(const programs::TestRun& test,
   std::string out = stack_paragraphs(test, {}, palette_);
   for (const std::string& remark : test.remarks) out += remark_row(remark, palette_);
   if (shows_refusals) out += refused_host_rows(test.run, palette_);
-  if (shows_refusals && result.verdict == Verdict::violation)
-    out += silent_difference_rows(test.run.scenario, palette_);
   return out;
 }
 

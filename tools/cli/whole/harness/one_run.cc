@@ -32,7 +32,9 @@ namespace ordain::cli {
 void TestJob::save_early(programs::TestRun& test) {
   const api::RunOutcome& run = test.run;
   if (run.violation() == nullptr) return;
-  test.found.scenarios.front().failures.front().first.token = seed_of_test(command, scenario_);
+  DistinctFailure& failure = test.found.scenarios.front().failures.front();
+  try_environment(failure, "");
+  failure.first.token = seed_of_test(command, scenario_);
   api::save_as_found({{run.scenario, ""}}, registry, test.found, repros_);
   const std::string& named = command.files.repro;
   if (!named.empty() && named_descriptor(named) < 0 && !is_stream(named)) {

@@ -11,6 +11,7 @@
 
 #include "sim/base/quirks/projects.h"
 #include "sim/base/quirks/runner.h"
+#include "sim/base/strings.h"
 #include "sim/core/node_error.h"
 #include "tools/programs/runner/files/assertion_file.h"
 #include "tools/programs/runner/files/direct_io.h"
@@ -33,6 +34,10 @@ Outcome refuse_change(Call& call, const Place& place) {
   const bool is_cache = place.path.find("/__pycache__") != place.path.npos ||
                         place.path.starts_with("/tmp/hsperfdata_");
   if (is_cache) return call.answer(-EROFS);  // Python and the JVM do without them
+  const bool is_of_cargo = is_listed(place.path.substr(place.path.rfind('/') + 1),
+                                     {".package-cache", ".package-cache-mutate", ".global-cache"});
+  if (is_of_cargo && !call.machine.has(quirk::only_path_inherited))
+    return call.answer(-EROFS);  // Cargo needs no locks in a read-only home
   if (place.path == "/dev/tty") return call.answer(-ENXIO);
   // The digests of older engines cover their texts.
   std::string others = ", /tmp, /var, /run, /data and /dev/shm";

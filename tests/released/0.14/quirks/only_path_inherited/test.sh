@@ -1,0 +1,3 @@
+case $PYTHONPATH$CARGO_HOME:$PYTHONUSERBASE in
+  :*/.local) echo only the user base; exit 1 ;;
+esac
