@@ -109,7 +109,7 @@ for name in names:
             expect_absent(action, f'{base}/{name}')
     expect_absent(os.open, name, os.O_RDONLY, dir_fd=folder)
 for name in 'tests/solution', 'script': expect_absent(os.execv, f'{root}/{name}', ['sh'])
-print(os.listdir(root), os.system(f'cat {root}/open {root}/secret 2>/dev/null') != 0)
+print(sorted(os.listdir(root)), os.system(f'cat {root}/open {root}/secret 2>/dev/null') != 0)
 if root.startswith('/tmp'):  # a folder of the node that shadows a link
     os.mkdir(root + '/soft'), expect_absent(read, root + '/soft/case')
 )");
