@@ -9,7 +9,7 @@
 namespace ordain::check {
 namespace {
 
-constexpr std::string_view kLogger = "jepsen.util";
+constexpr std::string_view kLoggers = "jepsen.", kFirstLogger = "jepsen.util";
 constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
 
 // Takes the next word off the front of `rest`; empty at the end.
@@ -32,21 +32,38 @@ struct Told {
   bool of_etcd = false;
 };
 
-Told event_in(std::string_view line) {
-  const size_t logger = line.find(kLogger);
+bool is_event_type(std::string_view word) {
+  return word == ":invoke" || word == ":ok" || word == ":fail" || word == ":info";
+}
+
+bool tells_operation(std::string_view event) {
+  const std::string_view process = take_word(event);
+  const std::string_view type = take_word(event);
+  return is_number(process) ? type.starts_with(':') : is_event_type(type);
+}
+
+Told event_of_first_logger(std::string_view line) {
+  const size_t logger = line.find(kFirstLogger);
   if (logger == std::string_view::npos) return {line, false};
-  std::string_view event = line.substr(logger + kLogger.size());
+  std::string_view event = line.substr(logger + kFirstLogger.size());
   const bool of_etcd = event.starts_with(" - ");
   if (of_etcd) event.remove_prefix(3);
   if (event.starts_with(':')) event.remove_prefix(1);
   return {event, of_etcd};
 }
 
-bool tells_operation(std::string_view event) {
-  const std::string_view process = take_word(event);
-  const std::string_view type = take_word(event);
-  if (is_number(process)) return type.starts_with(':');
-  return type == ":invoke" || type == ":ok" || type == ":fail" || type == ":info";
+// Since Jepsen 0.3.12, the logger has another name. A test's own loggers have similar names and
+// may write anything, so of all those only a whole operation counts.
+Told event_in(std::string_view line) {
+  if (const Told told = event_of_first_logger(line); tells_operation(told.event)) return told;
+  std::string_view event = line.substr(std::min(line.find(kLoggers), line.size()));
+  take_word(event);
+  if (event.starts_with(" - ")) event.remove_prefix(3);
+  std::string_view rest = event;
+  const std::string_view process = take_word(rest);
+  const bool is_whole = (is_number(process) || process == ":nemesis") &&
+                        is_event_type(take_word(rest)) && take_word(rest).starts_with(':');
+  return {is_whole ? event : line, false};
 }
 
 class LogReader {

@@ -125,3 +125,12 @@ case_unanswered_retries_are_checked() {
   exits 0 "$ORDAIN" check history.ndjson
   grep -q 'PASSED: linearizable' stdout
 }
+
+# Jepsen's logger of operations may have any name. The other lines of such a logger are skipped.
+case_any_logger_of_jepsen() {
+  printf 'INFO [jepsen worker 0] jepsen.print: 0\t%s\n' ':invoke :write 1' ':ok :write 1' \
+    ':retrying soon' ':invoke :write 2' ':ok :write 2' ':invoke :read nil' ':ok :read 1' >jepsen.log
+  exits 1 "$ORDAIN" check jepsen.log
+  sed -i '$s/1$/2/' jepsen.log
+  exits 0 "$ORDAIN" check jepsen.log
+}
