@@ -1,5 +1,8 @@
 # find_package(ordain) gives the target ordain::ordain; <ordain/gtest.h> also wants GTest::gtest.
 include(CMakeFindDependencyMacro)
+if(POLICY CMP0167)  # CMake's own module also finds a Boost that is only headers
+  cmake_policy(SET CMP0167 OLD)
+endif()
 find_package(Boost 1.81 QUIET)
 if(NOT Boost_FOUND)
   set(ordain_FOUND FALSE)
