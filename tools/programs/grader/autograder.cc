@@ -52,6 +52,18 @@ std::string packages_for_apt(const Lab& lab, const std::string& name) {
   return join(std::vector(out.begin(), out.end()), " ");
 }
 
+// Returns "python3:3.11 go:1.19", with the tool that says each language's version.
+std::string versions_for_setup(const Lab& lab, const std::string& name) {
+  std::vector<std::string> out;
+  for (const auto& [each, version] : lab.versions) {
+    const bool is_own = lab.own_language && lab.own_language->name == each;
+    const Language* language = is_own ? lab.own_language.get() : find_language(each);
+    if ((each == name || name == "any") && language != nullptr && !language->tools().empty())
+      out.push_back(language->tools().front() + ':' + version);
+  }
+  return join(out, " ");
+}
+
 // The libraries and their loader make the program independent of the autograder's distribution.
 void add_own_program(ZipEntries& entries) {
   constexpr size_t kElfMachine = 18;
@@ -111,6 +123,7 @@ void write_autograder(const Lab& lab, const AutograderOptions& options) {
   const int64_t limit = std::max<int64_t>(options.time_limit.ns / seconds(1).ns, 1);
   const std::string language = packaged_language(lab, options);
   entries["settings"] = {"packages=" + packages_for_apt(lab, language) +
+                         "\nversions=" + versions_for_setup(lab, language) +
                          "\ntime_limit=" + std::to_string(limit) +
                          "\nbudget_factor=" + std::to_string(lab.budget_factor) + "\n"};
   entries["secret"] = {secret + "\n", kPrivateFile};

@@ -509,7 +509,9 @@ case_language_versions() { # slow
   grep -q '^typo,build_failed,0' grades/grades.csv
   rm class/new*
   edit ids_lab.json 3.7 3.99
-  class 4; says 'typo: the lab is for Python 3.99'
+  sed 's/self.n += 1/&; from typing import Unheard/' ids.py >class/name.py
+  class 4 --no-shrink; says 'typo: the lab is for Python 3.99'
+  grep -q '^name,.*the lab is for Python 3.99' grades/grades.csv
   edit ids_lab.json '"3.99"' '"3.x", "pyton": "3"'
   class 2; says '/versions/python.*/versions/pyton'
 }

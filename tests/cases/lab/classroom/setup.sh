@@ -32,7 +32,9 @@ class() { exits "$1" "$ORDAIN" grade ids_lab.json --class class "${@:2}"; }
 column() {
   local cells
   cells=$(python3 -c 'import csv, sys
-print("|".join(row[sys.argv[1]] for row in csv.DictReader(open("grades/grades.csv"))))' "$1")
+assert open("grades/grades.csv", "rb").read(3) == b"\xef\xbb\xbf"  # for Excel
+rows = csv.DictReader(open("grades/grades.csv", encoding="utf-8-sig"))
+print("|".join(row[sys.argv[1]] for row in rows))' "$1")
   [[ $cells == "$2" ]] || fail "the column $1 has $cells"
 }
 

@@ -331,3 +331,19 @@ case_package() { # slow
   results
   holds "r['output'].startswith('NOT GRADED')"
 }
+
+# Gradescope's image gets the oldest package that has the lab's version. If its version stays
+# older, building the image fails.
+case_package_versions() { # slow
+  sed -i 's/"tests"/"versions": {"python": "3.98", "go": "1.98"}, &/' lab.json
+  exits 0 "$ORDAIN" lab package lab.json --secret-file secret --lang python --out one.zip
+  "$python" -m zipfile -e one.zip auto/source
+  mkdir bin
+  printf '#!/bin/sh\necho "$*" >>calls\n' | tee bin/apt-get >bin/ln
+  printf '#!/bin/sh\nprintf "python%%s\\n" 3.100 3.98-dev 3.99 3.9\n' >bin/apt-cache
+  chmod +x bin/*
+  AUTOGRADER_ROOT=$PWD/auto PATH=$PWD/bin:$PATH exits 1 bash auto/source/setup.sh
+  grep -q 'the lab is for python3 3.98, and this image has 3' stderr
+  grep -qx 'install .* python3.99' calls
+  grep -qx -- '-sf /usr/bin/python3.99 /usr/local/bin/python3' calls
+}

@@ -129,7 +129,7 @@ std::string ClassTable::csv() const {
     return !row.id.empty();
   });
   if (has_ids) heading.insert(heading.end(), {"id", "late"});
-  std::string out = spreadsheet_line(heading);
+  std::string out = std::string(kUtf8Mark) + spreadsheet_line(heading);
   const std::string most = hundredths_text(blank.max_score());
   for (const ClassRow& row : rows) {
     std::vector<std::string> cells{row.name,

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "tools/programs/grader/grade.h"
@@ -9,6 +10,9 @@
 namespace ordain::grader {
 
 BOOST_DEFINE_ENUM_CLASS(RowStatus, graded, build_failed, incomplete, not_graded, pending)
+
+// It begins the CSV file. Without it, Excel reads the names in the system's old code page.
+inline constexpr std::string_view kUtf8Mark = "\xEF\xBB\xBF";
 
 // Points are decimal text, which is empty where nothing was graded.
 struct ClassRow {

@@ -90,10 +90,11 @@ void drop_redundant_table(ClassTable& table) {
   if (hash_of_file(table.earlier) == hash_of_file(table.path)) stamp_as_own(table.earlier);
   if (!is_own_file(table.earlier)) return report_backup(table.path, table.earlier);
   std::set<std::string> lines;
-  std::istringstream now(table.csv());
+  std::istringstream now(table.csv().substr(kUtf8Mark.size()));
   for (std::string line; std::getline(now, line);) lines.insert(line);
   std::ifstream earlier(table.earlier);
   for (std::string line; std::getline(earlier, line);) {
+    if (line.starts_with(kUtf8Mark)) line.erase(0, kUtf8Mark.size());
     if (has_score(line) && !lines.contains(line)) return;
   }
   if (remove_if_own(table.earlier)) table.earlier.clear();

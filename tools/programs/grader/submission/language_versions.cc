@@ -194,11 +194,12 @@ std::string version_doubt(const Lab& lab, const Language& language, const Worksp
     if (is_older_version(found, each.version))
       return doubt + " (" + each.version + ") than " + found;
   }
-  if (!is_of_build || stated.empty()) return "";
+  // No list has every newer name, so on an older machine any exception may be due to one.
+  if ((!is_of_build && error.find("Error: ") == error.npos) || stated.empty()) return "";
   const std::string found = installed_version(language, workspace);
   if (is_older_version(found, stated)) return version_difference(lab, language, found);
   // The errors of another language's compiler are unknown.
-  return find_language(language.name) == nullptr ? doubt + " than " + stated : "";
+  return is_of_build && find_language(language.name) == nullptr ? doubt + " than " + stated : "";
 }
 
 }  // namespace ordain::grader
