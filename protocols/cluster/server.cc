@@ -265,7 +265,7 @@ void Server::read_log(const ProgramOutput& output, Ctx& ctx) {
   const size_t old_size = rest.size();
   for (const std::string& line : host_.log(output, Host::Stdout::logged, ctx)) {
     has_new_text_ = true;
-    if (ctx.config().layout->is_lone_command) command_output_.take(line);
+    if (ctx.config().layout->is_lone_command) command_output_.take(line, ctx.config().host.rules);
     has_logged_ = has_logged_ || line_contains(line, layout.ready_log, ctx.config());
     std::vector<Fact> facts = log_.read(line, layout, ctx.config(), [&](const std::string& shown) {
       return host_.excuses(shown, ctx);

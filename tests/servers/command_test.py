@@ -474,7 +474,7 @@ class GoTests(Project):
         lines = self.output("test -- go test -run Election -v -count=2 . -size 3 -args x")
         self.assertEqual(sum("size 3 [x]" in line for line in lines), 2)
         self.assertNotIn("=== RUN   TestSlow", lines)
-        self.ordain("test -- go test --run=Election/late")
+        self.ordain("test -- go test --run=Election/late -fuzztime 1s")
         self.assertIn("timed out after 10m0s", self.ordain("test -- go test", 1))
         self.assertIn("timed out after 3s", self.ordain("test -- go test -timeout 3s", 1))
         self.assertEqual(sorted(path.name for path in self.folder.iterdir()),
@@ -548,6 +548,17 @@ class GoTests(Project):
         self.ordain("test -- go test ./... -run Election$")
         self.assertRegex(self.ordain("test -- go test ./... -run Election", 1),
                          r"no leader\n  FAIL\n  FAIL kv\n")
+
+    def test_a_failing_package_hides_no_other(self):
+        (self.folder / "raft_test.go").unlink()
+        self.folder = self.folder.parent
+        shutil.copytree(QUIRKS_OF_0_13.parents[1] / "0.14/quirks/some_failing_tests_missed",
+                        self.folder, dirs_exist_ok=True)
+        self.assertIn("TestB at", self.ordain("test --no-shrink -- go test ./...", 1))
+        self.assertNotIn("TestB", self.ordain("test --no-shrink -- go test -failfast ./...", 1))
+        report = self.ordain("replay repro.json --lenient -- go test ./...")
+        self.assertIn("REPRODUCED", report)
+        self.assertNotIn("TestB", report)
 
     def test_a_pattern_reaches_the_whole_module(self):
         self.write("../kv/kv_test.go", 'package kv\nimport ("os"; "runtime"; "testing"; "lab")\n'

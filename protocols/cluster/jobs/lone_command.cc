@@ -39,12 +39,12 @@ std::string switch_lines(const RecentSwitches& switches) {
 
 }  // namespace
 
-void CommandOutput::take(const std::string& line) {
+void CommandOutput::take(const std::string& line, EngineRules rules) {
   constexpr size_t kQuotedLines = 25, kQuotedLineBytes = 300, kReadLineBytes = 1000;
   if (line.empty()) return;
   const std::string plain = shortened(without_colours(line), kReadLineBytes);
   if (goroutines_.take(plain)) return;
-  tests_.take(plain);
+  tests_.take(plain, rules);
   test_count_.take(plain);
   if (lines_.size() == kQuotedLines) lines_.pop_front();
   lines_.push_back(shortened(plain, kQuotedLineBytes));

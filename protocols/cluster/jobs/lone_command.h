@@ -39,7 +39,7 @@ BOOST_DESCRIBE_STRUCT(AllowMoreFreeWork, (), ())
 // The parts of the command's output from which its failure is described.
 class CommandOutput {
  public:
-  void take(const std::string& line);
+  void take(const std::string& line, EngineRules rules = {});
   // Returns whether it is the first charge.
   bool add_busy_time(Duration time);
   void add_switches(const RecentSwitches& more);

@@ -76,7 +76,7 @@ void Server::on(const ChangeDelays& change, NodeId /*from*/, Ctx& /*ctx*/) {
 void Server::handle_deadline_of_job(Ctx& ctx) {
   if (!ctx.config().layout->is_lone_command) return job_.on_deadline(host_, ctx.config(), ctx);
   if (!host_.is_running()) return;
-  command_output_.take(host_.tail().unfinished_line());
+  command_output_.take(host_.tail().unfinished_line(), ctx.config().host.rules);
   const Duration limit = ctx.config().recovery;
   interference_.reach_time_limit(limit);
   if (limit == ctx.config().layout->limit_before_go_timeout)

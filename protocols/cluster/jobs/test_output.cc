@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "protocols/cluster/jobs/output_line.h"
+#include "sim/base/quirks/projects.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 
@@ -29,9 +30,19 @@ std::string test_text(std::string_view text) {
   return shortened(std::string(without_blanks(text)), kTestTextBytes);
 }
 
+// Returns "Some/Suite.Test" for "Some/Suite.Test/3", and "Suite.Test" for "Suite/3.Test".
+std::string without_googletest_parameter(std::string_view name) {
+  std::string_view suite = before(name, ".");
+  if (suite == name) return std::string(name);
+  if (const size_t at = suite.rfind('/'); at != suite.npos && parse_u64(suite.substr(at + 1)))
+    suite = suite.substr(0, at);
+  return std::string(suite) + '.' + std::string(before(after(name, "."), "/"));
+}
+
 }  // namespace
 
-void TestOutput::take(std::string_view line) {
+void TestOutput::take(std::string_view line, EngineRules rules) {
+  misses_tests_ = rules.has(quirk::some_failing_tests_missed);
   if (const auto note = notes_.find(std::exchange(needs_message_, {}));
       note != notes_.end() && !note->first.empty())
     note->second.message = line;
@@ -42,6 +53,7 @@ void TestOutput::take(std::string_view line) {
   read_googletest(line);
   read_rust(line);
   read_tap(line);
+  if (!misses_tests_) read_node(line);
   previous_line_ = line;
 }
 
@@ -117,13 +129,16 @@ void TestOutput::read_go_panic(std::string_view line) {
 }
 
 // The first line of a traceback is in the test itself. With --tb=no, there is only the summary.
+// With --tb=line, only that names the failed tests, although the errors have their titles.
 void TestOutput::read_pytest(std::string_view line) {
+  const bool has_tests = pytest_part_ == "FAILURES" || pytest_part_ == "ERRORS";
   if (const std::string_view title = framed_title(line, '='); !title.empty()) {
-    is_in_pytest_failures_ = title == "FAILURES" || title == "ERRORS";
+    pytest_part_ = title;
     if (section_ == Section::pytest) section_ = Section::none;
-  } else if (const auto test = framed_title(line, '_'); is_in_pytest_failures_ && !test.empty()) {
-    has_pytest_tracebacks_ = true;
-    begin(Section::pytest, before(test, "["));
+  } else if (const auto test = framed_title(line, '_'); has_tests && !test.empty()) {
+    has_pytest_failures_ |= misses_tests_ || pytest_part_ == "FAILURES";
+    has_pytest_errors_ |= misses_tests_ || pytest_part_ == "ERRORS";
+    begin(Section::pytest, before(misses_tests_ ? test : before(test, " ("), "["));
   } else if (section_ == Section::pytest) {
     Failure& failure = failures_.back();
     const bool is_frame = !line.starts_with(' ') && before(line, ":").ends_with(".py");
@@ -132,7 +147,13 @@ void TestOutput::read_pytest(std::string_view line) {
     } else if (is_frame && failure.line.empty()) {
       failure.line = source_line(line);
     }
-  } else if (!has_pytest_tracebacks_ && (consume(line, "FAILED ") || consume(line, "ERROR "))) {
+  } else if (!misses_tests_ && !has_pytest_failures_ && consume(line, "SUBFAILED")) {
+    const size_t file = line.find(".py::");  // the subtest's description precedes it
+    if (file == line.npos) return;
+    line.remove_prefix(line.rfind(' ', file) + 1);
+    add(before(before(line, " "), "["), "", std::string(after(line, " - ")));
+  } else if ((!has_pytest_failures_ && consume(line, "FAILED ")) ||
+             (!has_pytest_errors_ && consume(line, "ERROR "))) {
     const std::string_view name = before(before(line, " "), "[");
     if (before(name, "::").ends_with(".py")) add(name, "", std::string(after(line, " - ")));
   }
@@ -156,17 +177,22 @@ void TestOutput::read_unittest(std::string_view line) {
   }
 }
 
-// The first failed check counts. The summary repeats the names, without their durations.
+// The first failed check counts. The summary repeats the names, without durations or checks.
 void TestOutput::read_googletest(std::string_view line) {
   constexpr std::string_view kKey = "GoogleTest";  // --gtest_brief names a test only at its end
-  const auto name = [&] { return std::string(before(before(line, " "), ",")); };
+  const auto name = [&] {
+    const std::string_view whole = before(before(line, " "), ",");
+    return misses_tests_ ? std::string(whole) : without_googletest_parameter(whole);
+  };
+  const bool may_end_test =
+      line.ends_with(" ms)") || (!misses_tests_ && (is_in_googletest_ || notes_.contains(kKey)));
   if (consume(line, "[ RUN      ] ")) {
     running_ = name();
     is_in_googletest_ = true;
     notes_.erase(std::string(kKey));
   } else if (consume(line, "[       OK ] ") || consume(line, "[  SKIPPED ] ")) {
     is_in_googletest_ = false;
-  } else if (line.ends_with(" ms)") && consume(line, "[  FAILED  ] ")) {
+  } else if (may_end_test && consume(line, "[  FAILED  ] ")) {
     const auto note = notes_.extract(std::string(kKey));
     const Failure first = note ? note.mapped() : Failure{};
     add(name(), first.line, first.message);
@@ -174,6 +200,7 @@ void TestOutput::read_googletest(std::string_view line) {
     awaits_closing_line_ = true;
   } else if (consume(line, "[  PASSED  ] ")) {
     awaits_closing_line_ = false;
+    notes_.erase(std::string(kKey));  // of a check outside the tests
   } else if (line.ends_with(": Failure") && !notes_.contains(kKey)) {
     if (Failure* note = note_of(kKey)) note->line = source_line(line);
     needs_message_ = kKey;
@@ -239,6 +266,24 @@ void TestOutput::read_tap(std::string_view line) {
     std::string_view path = without_blanks(before(line, " line "), ",");
     if (path.ends_with(" on")) path.remove_suffix(sizeof "on");
     failure.line = source_line(path.substr(path.rfind(' ') + 1), after(line, " line "));
+  }
+}
+
+// The reporter `spec` ends with the failing tests, each after its place. A "todo" follows the time.
+void TestOutput::read_node(std::string_view line) {
+  if (std::string_view place = previous_line_; consume(place, "test at ")) {
+    section_ = Section::none;
+    if (!line.ends_with("ms)") || !consume(line, "\u2716 ")) return;
+    begin(Section::node, line.substr(0, line.rfind(" (")));
+    if (section_ == Section::node) failures_.back().line = source_line(place);
+  } else if (section_ == Section::node) {
+    Failure& failure = failures_.back();
+    line = without_blanks(line);
+    if (failure.message.empty()) failure.message = line;
+    if (!consume(line, "at TestContext.<anonymous> (")) return;
+    consume(line, "file://");
+    failure.line = source_line(line);
+    section_ = Section::none;
   }
 }
 

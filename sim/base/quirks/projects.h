@@ -24,6 +24,9 @@ inline constexpr Quirk go_settings_unread = ended_by("0.14");
 // A lone command inherits only PATH, and gets PYTHONUSERBASE if the caller has ~/.local/lib.
 // `cargo test` gets no build, and the refusals of its locks are reported.
 inline constexpr Quirk only_path_inherited = ended_by("0.15");
+// `go test` stops at the first package that fails. The failing tests of Node.js's reporter `spec`,
+// of pytest --tb=line and of --gtest_print_time=0 are missed, and some subtests count as tests.
+inline constexpr Quirk some_failing_tests_missed = ended_by("0.15");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)

@@ -119,6 +119,50 @@ test_a.py:9: AssertionError
   EXPECT_EQ(tests_in(summary), (Labels{"test_a.py::T::test_u", "test_a.py::test_p"}));
 }
 
+TEST(CommandOutput, ReadsPytestWithLinesAndSubtests) {
+  EXPECT_EQ(tests_in(R"(==== ERRORS ====
+____ ERROR at setup of test_e ____
+E   RuntimeError: no disk
+==== FAILURES ====
+/lab/a.py:6: assert 1 == 0
+==== short test summary info ====
+FAILED a.py::test_p[1] - assert 1 == 0
+SUBFAILED[b c] (i=0) a.py::T::test_u - AssertionError: 0 != 5
+ERROR a.py::test_e - RuntimeError: no disk)"),
+            (Labels{"ERROR at setup of test_e", "a.py::T::test_u", "a.py::test_p"}));
+  EXPECT_EQ(tests_in("== FAILURES ==\n__ T.test_u (i=0) __\na.py:9: AssertionError\n"
+                     "__ T.test_u [b] (i=1) __\na.py:9: AssertionError\n__ T.test_u __\n"),
+            Labels{"T.test_u at a.py:9"});
+}
+
+TEST(CommandOutput, ReadsGoogleTestWithoutTimesOrParameters) {
+  std::string output, summary = "[  PASSED  ] 0 tests.\n[  FAILED  ] 3 tests, listed below:\n";
+  for (const std::string name : {"All/Log.Reads/0", "All/Log.Reads/1", "Map/0.Grows"}) {
+    const std::string result = "[  FAILED  ] " + name + ", where it is 1\n";
+    output += "[ RUN      ] " + name + "\na.cc:4: Failure\nFailed\n";
+    output += result;
+    summary += result;
+  }
+  EXPECT_EQ(tests_in(output + summary), (Labels{"All/Log.Reads at a.cc:4", "Map.Grows at a.cc:4"}));
+}
+
+TEST(CommandOutput, ReadsTheSpecReporterOfNode) {
+  EXPECT_EQ(tests_in(R"(✖ adds (twice) (1.5ms)
+✖ failing tests:
+test at a.test.js:3:1
+✖ adds (twice) (1.5ms)
+  Error: 1 !== 2
+      at helper (/lab/a.test.js:2:28)
+      at TestContext.<anonymous> (file:///lab/a.test.js:4:3)
+test at a.test.js:12:1
+✖ slow (11ms)
+  'test timed out after 10ms'
+test at a.test.js:7:1
+✖ later (0.2ms) # TODO
+      at TestContext.<anonymous> (/lab/a.test.js:7:42))"),
+            (Labels{"adds (twice) at a.test.js:4", "slow at a.test.js:12"}));
+}
+
 TEST(CommandOutput, ReadsUnittestBeforeAndAfterPython311) {
   for (const std::string owner : {"a.T", "a.T.test_u"}) {
     EXPECT_EQ(tests_in("ERROR: a log line\n" + std::string(70, '=') + "\nFAIL: test_u (" + owner +

@@ -361,6 +361,7 @@ programs::BoundCluster bind_file(const std::shared_ptr<ClusterFile>& file,
     throw InputError("GOFLAGS", Problem{"", "the saved campaign ran without these test flags", "",
                                         "remove them to continue it, or start a new campaign"});
   }
+  if (go_test && saved.rules.has(quirk::some_failing_tests_missed)) go_test->stop_at_failure();
   if (go_test) go_test->replace_command(*file, output_of_job);
   check_programs(*file);
   for (const Role& role : file->servers) {

@@ -52,11 +52,11 @@ std::optional<GoFlag> find_go_flag(const std::string& name) {
       {{GoFlagUse::build, true},
        " asmflags buildmode compiler covermode coverpkg gccgoflags gcflags installsuffix ldflags p "
        "pgo pkgdir toolexec vet "},
-      {{GoFlagUse::binary, false}, " benchmem failfast fullpath short v "},
+      {{GoFlagUse::binary, false}, " artifacts benchmem failfast fullpath short v "},
       {{GoFlagUse::binary, true},
-       " bench benchtime blockprofile blockprofilerate count coverprofile cpu cpuprofile list "
-       "memprofile memprofilerate mutexprofile mutexprofilefraction outputdir parallel run shuffle "
-       "skip timeout trace "},
+       " bench benchtime blockprofile blockprofilerate count coverprofile cpu cpuprofile "
+       "fuzzminimizetime fuzztime list memprofile memprofilerate mutexprofile mutexprofilefraction "
+       "outputdir parallel run shuffle skip timeout trace "},
       {{GoFlagUse::refused, false}, " C c exec fuzz i json n o "}};
   for (const Row& row : kRows) {
     if (row.names.find(' ' + name + ' ') != std::string_view::npos) return row.flag;
@@ -123,6 +123,15 @@ std::vector<std::string> names_of_go_tests(const std::string& listing) {
 }
 
 bool is_bench_flag(const std::string& word) { return word.starts_with("-test.bench="); }
+
+bool fails_fast(const std::vector<std::string>& arguments) {
+  bool out = false;
+  for (const std::string& word : arguments) {
+    if (const auto [name, value] = NameAndValue(word); name == "-test.failfast")
+      out = is_listed(lower_case(value.value_or("1")), {"1", "t", "true"});
+  }
+  return out;
+}
 
 }  // namespace
 
@@ -301,19 +310,21 @@ std::vector<GoTest::Binary> GoTest::built_binaries(const ClusterFile& file) {
   return out;
 }
 
-// One binary is the node's first process, which a debugger opens. Of several, the first that fails
-// is the last that runs, so that the output ends with its failure.
+// One binary is the node's first process, which a debugger opens. Of several, those that have
+// failed are named again at the end, because only that tells apart the failures without a test.
 void GoTest::set_command(ClusterFile& file, const std::vector<Binary>& binaries,
-                         const Words& arguments) {
+                         const Words& arguments) const {
   Words words{binaries.front().path};
   file.start_folder = binaries.front().folder;
   if (binaries.size() > 1) {
-    std::string script = "top=$PWD\n";
+    const bool stops = stops_at_failure_ || fails_fast(arguments);
+    std::string script = stops ? "top=$PWD\n" : "top=$PWD status=0 failed=\n";
     for (const auto& [path, folder] : binaries) {
       script += "(cd -- " + shell_quoted(folder) + R"( && exec "$top"/)" + shell_quoted(path) +
                 R"( "$@") || { status=$?; echo FAIL )" + shell_quoted(folder) +
-                "; exit $status; }\n";
+                (stops ? "; exit $status" : "; failed=$failed\\ " + shell_quoted(folder)) + "; }\n";
     }
+    if (!stops) script += R"([ $status = 0 ] || echo "failed packages:$failed"; exit $status)";
     words = {"/bin/sh", "-c", script, "sh"};
     file.start_folder.clear();
   }

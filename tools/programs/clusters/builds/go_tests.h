@@ -28,6 +28,8 @@ class GoTest {
   // After the build, raises the default time limit so that Go's own timeout expires first. Returns
   // that limit if this is impossible.
   std::optional<Duration> fit_time_limit(ClusterFile& file) const;
+  // Runs no package after one that fails, even without -failfast.
+  void stop_at_failure() { stops_at_failure_ = true; }
   // After the build, makes the job run the test binaries. Throws InputError if it is certain
   // that they would run no test.
   void replace_command(ClusterFile& file, const JobRunner& run) const;
@@ -42,8 +44,8 @@ class GoTest {
   void require_packages_in_copy(const ClusterFile& file) const;
   std::string build_script(const ClusterFile& file) const;
   static std::vector<Binary> built_binaries(const ClusterFile& file);
-  static void set_command(ClusterFile& file, const std::vector<Binary>& binaries,
-                          const Words& arguments);
+  void set_command(ClusterFile& file, const std::vector<Binary>& binaries,
+                   const Words& arguments) const;
   bool may_select_test(const Binary& binary, ClusterFile file, const JobRunner& run,
                        Words& all_tests) const;
   Words arguments_that_show_skips(const std::vector<Binary>& binaries, ClusterFile file,
@@ -55,7 +57,7 @@ class GoTest {
   Words arguments_;   // of each binary
   std::string pattern_;
   bool needs_tests_ = true;  // it has no flag such as -bench
-  bool has_ended_packages_ = false;
+  bool has_ended_packages_ = false, stops_at_failure_ = false;
 };
 
 }  // namespace ordain::clusters
