@@ -4,7 +4,9 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/base/error.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/scenario/finite_numbers.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/world/driver_node.h"
 
@@ -114,6 +116,7 @@ class Message::EnvelopeReader {
  public:
   explicit EnvelopeReader(Message& out) : out_(out) {}
   bool has_body() const { return has_body_; }
+  void restart() { depth_ = 0; }
 
   bool key(std::string& name) {
     if (depth_ == 1) {
@@ -172,7 +175,14 @@ Message::Message(std::string_view src, std::string_view dest, Value body)
 Message Message::parse(std::string line) {
   Message out;
   EnvelopeReader reader(out);
-  if (line.find('\0') != std::string::npos || !nlohmann::json::sax_parse(line, &reader)) {
+  // The library also refuses half of a surrogate pair, which JSON's grammar allows.
+  const auto parses_without_limits = [&] {
+    reader.restart();
+    const std::string text = replace_all(replace_all(line, "\\ud", "\\u0"), "\\uD", "\\u0");
+    return nlohmann::json::sax_parse(with_finite_numbers(text), &reader);
+  };
+  if (line.find('\0') != std::string::npos ||
+      !(nlohmann::json::sax_parse(line, &reader) || parses_without_limits())) {
     const char* hint = line.starts_with('{') ? "Write each message as one line of JSON"
                                              : "Write log lines to standard error";
     throw malformed(

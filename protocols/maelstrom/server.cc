@@ -6,6 +6,7 @@
 #include "protocols/maelstrom/requests.h"
 #include "sim/base/over_budget.h"
 #include "sim/base/quirks/program_host.h"
+#include "sim/base/quirks/scenarios.h"
 #include "sim/base/text.h"
 #include "sim/core/causal_step.h"
 #include "sim/core/node_undecided.h"
@@ -25,6 +26,7 @@ constexpr uint64_t kLeastServerMegabytes = 50;
 // minutes to reach a limit on events that also allows frequent timers.
 constexpr uint64_t kMessagesPerSecond = 5000, kMessagesPerPeer = 1000;
 constexpr uint64_t kMessagesPerPeerAndReply = 100;
+constexpr size_t kLongestBacklog = 10;  // Maelstrom's max-queue-size
 
 std::string own_name(const Server::Ctx& ctx) { return ctx.config().roster.name(ctx.self()); }
 
@@ -67,6 +69,11 @@ Server Server::recover(const Config& config, NodeId self, const Durable& disk) {
   return out;
 }
 
+void Server::succeed(const Server& killed) {
+  is_set_up_ = killed.is_set_up_;
+  held_ = killed.backlog_;
+}
+
 void Server::on_start(Ctx& ctx) {
   const Config& config = ctx.config();
   if (!config.launcher) throw RunAborted("no program was named for the servers; use --bin");
@@ -81,6 +88,10 @@ void Server::on_start(Ctx& ctx) {
   const Duration delay{static_cast<int64_t>((how.seed >> 24) % kLongestInitDelay.ns)};
   carry_out(host_.start(std::move(how), ctx), ctx);
   if (config.is_thorough && !host_.has_restarted()) return ctx.set_timer(Timer::init, delay);
+  if (!held_.empty()) {
+    ctx.remark(Remark::note, "messages that arrived while it was down follow init: " +
+                                 std::to_string(held_.size()));
+  }
   send_init(ctx);
 }
 
@@ -97,7 +108,11 @@ void Server::send_init(Ctx& ctx) {
 }
 
 void Server::on(const Message& message, NodeId from, Ctx& ctx) {
-  if (host_.was_killed()) return;
+  if (host_.was_killed()) {
+    const bool is_kept = !ctx.config().host.rules.has(quirk::kills_unlike_maelstrom);
+    if (is_kept && backlog_.size() < kLongestBacklog) backlog_.push_back(message);
+    return;
+  }
   // Maelstrom initializes all servers before the workload, so programs rely on that. An init
   // handler may wait for a service, though, and in the end also for a peer.
   const Roster& roster = ctx.config().roster;
@@ -153,11 +168,12 @@ void Server::introduce(Value body, Ctx& ctx) {
 // Continues the introduction once the program has answered.
 void Server::advance(Ctx& ctx) {
   if (initialized_ || introductions_ == 0 || !awaited_.empty()) return;
-  if (introductions_ == 1 && ctx.config().setup) {
+  if (introductions_ == 1 && ctx.config().setup && !is_set_up_) {
     introduce(*ctx.config().setup, ctx);
     if (!awaited_.empty()) return;
   }
   initialized_ = true;
+  is_set_up_ = !ctx.config().host.rules.has(quirk::kills_unlike_maelstrom);
   ctx.cancel_timer(Timer::init_timeout);
   ctx.fact(Initialized{host_.has_restarted()});
   release_peers(ctx);
@@ -326,7 +342,7 @@ void Server::count_message(const Message& message, NodeId to, const Ctx& ctx) {
 
 void Server::encode(Encoder& out) const {
   host_.encode(out);
-  out.word(held_.size() + held_from_peers_.size());
+  out.word(held_.size() + held_from_peers_.size() + backlog_.size());
 }
 
 void Server::write_json(JsonWriter& out, const Inspection& inspection) const {

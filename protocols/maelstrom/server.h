@@ -40,6 +40,8 @@ class Server {
 
   Server(const Config& config, NodeId /*self*/) { host_.mount(config.host, nullptr); }
   static Server recover(const Config& config, NodeId self, const Durable& disk);
+  // Takes over what Maelstrom keeps for a node whose process it kills. Call it before on_start().
+  void succeed(const Server& killed);
 
   void on_start(Ctx& ctx);
   void on(const Message& message, NodeId from, Ctx& ctx);
@@ -78,10 +80,12 @@ class Server {
     std::map<std::string, uint64_t> by_type{};  // of those to others
   } traffic_;
 
-  uint32_t introductions_ = 0;  // requests sent before the workload: `init`, then `setup`
-  std::string awaited_;         // the type of the one that is unanswered
+  uint32_t introductions_ = 0;    // requests sent before the workload: `init`, then `setup`
+  std::string awaited_;           // the type of the one that is unanswered
+  bool is_set_up_ = false;        // it has answered `setup`, perhaps before a kill
+  std::vector<Message> backlog_;  // for the next process, after a kill
   bool initialized_ = false;
-  std::vector<Message> held_;  // clients' requests, until then
+  std::vector<Message> held_;  // the last backlog and clients' requests, until then
   bool holds_peers_ = true;    // until then, unless the program seems to wait for a peer
   bool has_sent_to_peer_ = false;
   std::vector<Message> held_from_peers_;

@@ -17,7 +17,7 @@ struct ServerConfig {
   bool shuffle_threads = true;  // false: threads take turns, and none is preempted
 
   Roster roster{};
-  // The body of a request that follows each `init`, without its msg_id: `topology`. Null: none.
+  // The body of a request that follows `init`, without its msg_id: `topology`. Null: none.
   std::shared_ptr<const Value> setup{};
   std::shared_ptr<ProgramLauncher> launcher{};
   bool cold_start = false;  // ClusterPlan's

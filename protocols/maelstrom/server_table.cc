@@ -68,6 +68,13 @@ class ServerTable final : public ForwardingTable, public ProgramTimers {
       : ForwardingTable(std::make_unique<TypedNodes<Server>>(
             std::make_shared<const ServerConfig>(config), count)) {}
 
+  void boot(uint32_t slot, NodeId self, const Durable* disk) override {
+    if (disk == nullptr || !disk->after_kill()) return inner().boot(slot, self, disk);
+    const Server killed = server_at(slot);
+    inner().boot(slot, self, disk);
+    dynamic_cast<TypedNodes<Server>&>(inner()).node(slot).succeed(killed);
+  }
+
   void write_json(uint32_t slot, JsonWriter& out) const override {
     const Server& server = server_at(slot);
     server.write_json(out, inspector_->show(server));

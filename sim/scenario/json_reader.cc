@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/base/error.h"
+#include "sim/scenario/finite_numbers.h"
 #include "sim/scenario/json_syntax.h"
 
 namespace ordain {
@@ -185,7 +186,8 @@ Value read_tree(std::string_view written, const std::string& source, size_t max_
     throw InputError(source, {"", "the file is empty", "it must contain one JSON object", ""});
   }
   TreeBuilder builder(text, max_values);
-  const bool read = nlohmann::json::sax_parse(text.begin(), text.end(), &builder);
+  const std::string finite = with_finite_numbers(strict);  // the builder copies numbers from `text`
+  const bool read = nlohmann::json::sax_parse(finite.begin(), finite.end(), &builder);
   if (builder.problem()) throw InputError(source, *builder.problem());
   if (!read) throw InputError(source, {"", "not JSON", "", ""});
   return builder.take();

@@ -38,11 +38,11 @@ def main():
         for name in ("set_node", "set_cluster"):
             subprocess.run(["cc", "-w", name + ".c", "-o", name], cwd=folder, check=True)
         for name in options.only or TESTS:
-            for nemesis in ("none", "kill"):
+            for nemesis in ("none", "power-loss"):
                 old, new = running.paired(
                     lambda build: cpu_seconds(build, nemesis, TESTS[name], folder),
                     options.builds, options.repeats, min)
-                print(f"{name:14} {nemesis:5} {old:6.2f} s {new:6.2f} s {new / old:5.2f} times",
+                print(f"{name:14} {nemesis:10} {old:6.2f} s {new:6.2f} s {new / old:5.2f} times",
                       flush=True)
 
 

@@ -81,11 +81,11 @@ def test(flags, target, status=0, samples_memory=False):
 
 def restarts():
     return [test(f"{COUNTER_FLAGS} --time-limit 20 --runs 20 --nemesis {fault}", COUNTER).seconds
-            for fault in ("kill", "pause")]
+            for fault in ("power-loss", "pause")]
 
 
 def memory():
-    flags = f"{COUNTER_FLAGS} --time-limit 4 --nemesis kill --runs"
+    flags = f"{COUNTER_FLAGS} --time-limit 4 --nemesis power-loss --runs"
     return [test(f"{flags} {runs}", COUNTER, samples_memory=True).megabytes for runs in (200, 20)]
 
 

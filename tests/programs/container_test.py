@@ -27,7 +27,7 @@ def same_digests(words, hosts=(INSIDE,)):
 
 
 def maelstrom():
-    flags = "-w g-counter --node-count 2 --time-limit 3 --nemesis kill,partition --bin"
+    flags = "-w g-counter --node-count 2 --time-limit 3 --nemesis power-loss,partition --bin"
     same_digests(flags.split() + example("python", "durable_counter"))
 
 

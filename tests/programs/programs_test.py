@@ -79,7 +79,7 @@ def workloads():
 
 
 def fsync():
-    flags = "-w g-counter --node-count 2 --nemesis kill"
+    flags = "-w g-counter --node-count 2 --nemesis power-loss"
     passes(example("python", "durable_counter"), flags + " --set /config/file_system=xfs")
     # XFS may leave an empty file instead, on which the faulty node crashes.
     compare(flags + " --set /config/file_system=ext4", example("python", "durable_counter"),

@@ -88,8 +88,8 @@ const std::string& campaign_file(const CampaignOptions& options) {
   return options.report.empty() ? options.resume : options.report;
 }
 
-// Returns the scenarios of a command that is refused today, if an earlier engine has begun its
-// campaign. That keeps its runs as a token does, and its rules only if it needs them.
+// Returns the scenarios of a command that is refused or differs today, if an earlier engine has
+// begun its campaign. That keeps its runs as a token does, and its rules only if it needs them.
 std::optional<Scenarios> read_as_older(const Registry& registry,
                                        const std::vector<std::string>& paths,
                                        ScenarioRequest request,
@@ -246,6 +246,11 @@ FuzzOutcome fuzz(const Registry& registry, const std::vector<std::string>& paths
 LoadedCampaign load_campaign(const Registry& registry, const std::vector<std::string>& paths,
                              const ScenarioRequest& request, const std::vector<std::string>& inputs,
                              const CampaignOptions& options) try {
+  if (request.fault_option == FaultOption::nemesis && is_listed("kill", request.faults)) {
+    // The word's meaning depends on quirk::kills_unlike_maelstrom.
+    if (auto older = read_as_older(registry, paths, request, inputs, options))
+      return {std::move(*older)};
+  }
   LoadedCampaign out{read_scenarios(registry, paths, request, inputs, Decoding::text)};
   out.load_raw = [=, &registry] {
     return read_scenarios(registry, paths, request, inputs, Decoding::none);

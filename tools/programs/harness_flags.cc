@@ -7,6 +7,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/quirks/program_tests.h"
+#include "sim/base/quirks/scenarios.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/base/typed_number.h"
@@ -402,6 +403,9 @@ Scenario load_generated(const Registry& registry, const Value& tree,
 FaultSelection selected_faults(const TestFlags& flags, const ClusterDefaults* file) {
   std::vector<std::string> words = list_words(flags.nemesis);
   if (words.empty() && flags.fault_option == FaultOption::faults) words.emplace_back();  // an error
+  if (file == nullptr && flags.fault_option == FaultOption::nemesis &&
+      flags.rules.has(quirk::kills_unlike_maelstrom))
+    std::ranges::replace(words, std::string("kill"), std::string("power-loss"));
   if (file == nullptr) return {words, TestSubject::workload, {}, flags.fault_option};
   return {words, TestSubject::cluster, defined_fault_words(*file), flags.fault_option};
 }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/base/quirks/program_tests.h"
+#include "sim/base/quirks/scenarios.h"
 #include "sim/base/text.h"
 #include "sim/scenario/request/requested_faults.h"
 #include "tools/files/path_claims.h"
@@ -45,6 +46,7 @@ Scenario TestPlan::load(const Registry& registry) const {
   // A setting that replaces all rules replaces a cluster file's choice of kinds too.
   const bool has_own_rules = out.tree.find("faults")->place.line == 0;
   TestFlags named = flags;
+  if (out.rules().has(quirk::kills_unlike_maelstrom)) named.rules = out.rules();
   if (cluster && named.nemesis.empty() && !has_own_rules) named.nemesis = cluster->nemesis;
   note_requested_kinds(out, selected_faults(named, cluster ? &*cluster : nullptr));
   out.requested.has_generated_rules = true;

@@ -114,10 +114,12 @@ class Diagram {
   }
 
   // Mermaid reads "end.n1" as its keyword "end", but "end_n1" as one word.
+  // No keyword of Mermaid, such as "end", has a digit or ends with "_". A "-" may begin an arrow.
   std::string alias(NodeId node) const {
     std::string name = run_.names.node(node);
-    std::replace(name.begin(), name.end(), '.', '_');
-    return name;
+    std::replace_if(
+        name.begin(), name.end(), [](char c) { return c == '.' || c == '-'; }, '_');
+    return name.find_first_of("0123456789") == name.npos ? name + '_' : name;
   }
   std::string participant(NodeId node) const {
     const std::string name = run_.names.node(node);

@@ -41,8 +41,7 @@ constexpr NamedFault kRows[] = {
     {"partition", Kind::partition, kAll, "partition", {"partitions"}},
     {"delay", Kind::delay, kPrograms, "delay"},
     {"delay", Kind::delay, kProtocol, "link", {"long_delays"}},
-    {"kill", Kind::power_loss, kProtocol | kBin, "crash", {"crashes", "torn_writes"}},
-    {"kill", Kind::process_kill, kCluster, "kill"},
+    {"kill", Kind::process_kill, kAll, "kill", {"crashes"}},
     {"process-kill", Kind::process_kill, kAll, "kill", {"crashes"}},
     {"power-loss", Kind::power_loss, kAll, "crash", {"crashes", "torn_writes"}},
     {"pause", Kind::pause, kAll, "pause", {"pauses"}},
@@ -77,7 +76,8 @@ constexpr NamedFault kRows[] = {
 
 const NamedFault* find(std::string_view name, uint8_t subjects) {
   for (const NamedFault& row : kRows) {
-    const bool is_alias = subjects == kProtocol && !name.empty() && name == row.swarm.required;
+    const bool is_alias = subjects == kProtocol && !name.empty() && name == row.swarm.required &&
+                          row.kind != Kind::process_kill;  // a swarm's "crashes" cut the power
     if ((row.subjects & subjects) != 0 && (name == row.name || is_alias)) return &row;
   }
   return nullptr;
@@ -136,14 +136,13 @@ Problem only_in_stories(const FaultRow& row, TestSubject subject) {
           "one of: " + join(fault_words(subject), ", "), ""};
 }
 
-Problem unsupported(const NamedFault& row, FaultOption option) {
-  const char* kill = option == FaultOption::faults ? "use kill" : "use process-kill";
+Problem unsupported(const NamedFault& row) {
   const std::string only = "this fault applies only to ";
   if (row.kind == Kind::byzantine) return {"", only + "C++ protocols", "", "use loss or duplicate"};
   if (row.subjects == kCluster) {
-    return {
-        "", only + "the servers of a cluster file", "",
-        std::string(row.kind == Kind::reset ? "use delay" : kill) + ", or `ordain test --cluster`"};
+    return {"", only + "the servers of a cluster file", "",
+            std::string(row.kind == Kind::reset ? "use delay" : "use kill") +
+                ", or `ordain test --cluster`"};
   }
   return {"", only + (row.subjects == kProtocol ? "C++ protocols" : "programs, in `ordain test`"),
           "", row.setting.empty() ? "use pause" : "use --set " + std::string(row.setting)};
@@ -216,7 +215,7 @@ std::optional<Problem> fault_word_problem(const std::string& word, TestSubject s
       return problem == nullptr ? std::nullopt : std::optional(Problem{"", problem, "", ""});
     }
   } else if (const NamedFault* foreign = nemesis_rows::find(name, nemesis_rows::kAll, option)) {
-    return nemesis_rows::unsupported(*foreign, option);
+    return nemesis_rows::unsupported(*foreign);
   } else if (const FaultRow* written = is_exact ? find_fault_row(name) : nullptr) {
     return nemesis_rows::only_in_stories(*written, subject);
   }

@@ -69,6 +69,22 @@ bool predates_spare(const ScenarioRequest& request, const Value& tree) {
   return rules_of_tree(changed).has(quirk::playground_without_spare);
 }
 
+// Only a setting selects the old meaning, as for a seed token. A file's rules say nothing about
+// the command that is typed today.
+FaultSelection faults_in_their_rules(const ScenarioRequest& request) {
+  ScenarioRequest meant{.faults = request.faults, .fault_option = request.fault_option};
+  for (const TreeSetting& setting : request.settings) {
+    if (setting.pointer != "/fault_semantics" || meant.fault_option == FaultOption::faults)
+      continue;
+    Value tree = Value::object();
+    apply_setting_list(tree, {setting});
+    if (rules_of_tree(tree).has(quirk::kills_unlike_maelstrom))
+      std::replace(meant.faults.begin(), meant.faults.end(), std::string("kill"),
+                   std::string("power-loss"));
+  }
+  return meant.selected_faults();
+}
+
 bool mentions_crash_point(const Value& tree) {
   return tree.find("crash_point") != nullptr ||
          std::any_of(tree.items.begin(), tree.items.end(), mentions_crash_point);
@@ -137,7 +153,7 @@ Scenario resolve_request(Value tree, const std::string& source, const Registry& 
                          const ScenarioRequest& request, InputSource* files,
                          std::vector<Problem>* warnings) {
   require_scenario_tree(tree, source);
-  const FaultSelection faults = request.selected_faults();
+  const FaultSelection faults = faults_in_their_rules(request);
   std::vector<Ambiguity> ambiguities;
   to_standard_form(tree, source, registry, ambiguities);
   keep_old_semantics(tree);  // before the settings, which could make it look like a download

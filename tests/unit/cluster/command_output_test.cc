@@ -158,7 +158,7 @@ test at a.test.js:12:1
 ✖ slow (11ms)
   'test timed out after 10ms'
 test at a.test.js:7:1
-✖ later (0.2ms) # TODO
+✖ later (0.2ms) # not yet
       at TestContext.<anonymous> (/lab/a.test.js:7:42))"),
             (Labels{"adds (twice) at a.test.js:4", "slow at a.test.js:12"}));
 }

@@ -73,7 +73,7 @@ TEST(JsonReader, WhatIsNotJsonIsToldWithItsPlace) {
   EXPECT_NE(complaint("{} {}").find("x.json:1:4: not JSON"), std::string::npos)
       << complaint("{} {}");
   EXPECT_NE(complaint("{\"a\": \"\xff\xfe\"}").find("not JSON"), std::string::npos);
-  EXPECT_NE(complaint("{\"a\": 1e999}").find("not JSON"), std::string::npos);
+  EXPECT_EQ(read_json("[1e999]", "x.json").items.at(0).text, "1e999");
   EXPECT_NE(complaint(std::string("{\0}", 3)).find("not JSON"), std::string::npos);
 }
 

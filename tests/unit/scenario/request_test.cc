@@ -61,7 +61,8 @@ TEST(Request, KillsAndPowerLossesAreSeparateFaults) {
   const Scenario kills = requested("", nemesis({"process-kill"}));
   EXPECT_EQ(actions(kills), Names{"kill"});
   EXPECT_EQ(actions(requested("", {.faults = {"kill"}})), Names{"kill"});
-  EXPECT_EQ(actions(requested("", nemesis({"kill"}))), Names{"crash"});
+  EXPECT_EQ(actions(requested("", nemesis({"kill"}))), Names{"kill"});
+  EXPECT_EQ(actions(requested("", nemesis({"crashes"}))), Names{"crash"});
   EXPECT_EQ(actions(requested("", nemesis({"process-kill", "power-loss"}))),
             (Names{"crash", "kill"}));
 }

@@ -133,6 +133,20 @@ case_auto_without_kills() {
   holds "r['events'] == $events"
 }
 
+# With a token or a resume file, `--nemesis kill` still cuts the power. In a repro, a killed node
+# gets the topology again.
+case_kills() {
+  cd quirks/kills_unlike_maelstrom || exit
+  read -r token digest <token.txt
+  exits 1 "$ORDAIN" run raft.json --mutant rf.vote_volatile --nemesis kill --seed "$token" \
+    --format json
+  holds "r['digest'] == '$digest'"
+  exits 0 "$ORDAIN" fuzz raft.json --nemesis kill --runs 3 --jobs 1 --resume kill.resume \
+    --format json
+  holds "r['resumed_runs'] == 2"
+  exits 0 "$ORDAIN" replay repro.json --lenient --quiet "${python[@]}" node.py
+}
+
 # A token, a resume file and a report open although their command is refused today.
 case_refused_today() {
   cd refused || exit

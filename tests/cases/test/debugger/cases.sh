@@ -60,7 +60,7 @@ case_no_process_stays() {
 
 # A missing debugger, node, event or program is a usage error.
 case_errors() { # slow
-  tested 0 correct --nemesis kill --nemesis-interval 1 --save-repro repro.json
+  tested 0 correct --nemesis power-loss --nemesis-interval 1 --save-repro repro.json
   replayed 0 correct --verbose
   down=$(event 'crash|power|kill')
   replayed 2 correct --debug n0 --at "$down"; says "n0 is down at event $down"

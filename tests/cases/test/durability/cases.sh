@@ -20,10 +20,10 @@ case_truncation_can_survive() { # slow cpu=30
 # one that renames a draft does not.
 case_crash_during_overwrite() { # slow
   cc -w -pthread set_node.c -o set_node
-  exits 0 "$ORDAIN" test -w g-set --node-count 1 --time-limit 5 --rate 20 --nemesis kill \
+  exits 0 "$ORDAIN" test -w g-set --node-count 1 --time-limit 5 --rate 20 --nemesis power-loss \
     --nemesis-interval 1 --runs 5 --jobs 1 --no-shrink --no-store --bin set_node atomic
   exits 1 "$ORDAIN" test -w g-set --node-count 1 --time-limit 5 --rate 20 \
-    --nemesis kill --nemesis-interval 1 --runs 30 --jobs 1 --no-shrink --no-store \
+    --nemesis power-loss --nemesis-interval 1 --runs 30 --jobs 1 --no-shrink --no-store \
     --bin set_node overwrite --until-failure
 }
 
@@ -50,9 +50,9 @@ case_read_during_fsync() { # slow
 # A symbolic link survives a crash once its directory is synced.
 case_synced_symlink() { # slow
   cc -w -pthread set_node.c -o set_node
-  exits 0 "$ORDAIN" test -w g-set --node-count 1 --time-limit 5 --rate 20 --nemesis kill \
+  exits 0 "$ORDAIN" test -w g-set --node-count 1 --time-limit 5 --rate 20 --nemesis power-loss \
     --nemesis-interval 1 --runs 2 --jobs 1 --no-shrink --no-store --bin set_node atomic
-  exits 0 "$ORDAIN" test -w g-set --node-count 1 --time-limit 5 --rate 20 --nemesis kill \
+  exits 0 "$ORDAIN" test -w g-set --node-count 1 --time-limit 5 --rate 20 --nemesis power-loss \
     --nemesis-interval 1 --runs 3 --jobs 1 --no-shrink --no-store --bin set_node symlink
 }
 
@@ -158,9 +158,9 @@ case_kill_during_compaction() {
 # A run has one digest, whether the nodes' files are kept in TMPDIR or in the default folder.
 case_same_run_in_memory() {
   cc -w -pthread set_node.c -o set_node
-  "$ORDAIN" test -w g-set --node-count 1 --time-limit 3 --nemesis kill --nemesis-interval 1 \
-    --seed 1 --no-store --bin set_node atomic | grep ^digest >chosen
-  env -u TMPDIR "$ORDAIN" test -w g-set --node-count 1 --time-limit 3 --nemesis kill \
+  "$ORDAIN" test -w g-set --node-count 1 --time-limit 3 --nemesis power-loss \
+    --nemesis-interval 1 --seed 1 --no-store --bin set_node atomic | grep ^digest >chosen
+  env -u TMPDIR "$ORDAIN" test -w g-set --node-count 1 --time-limit 3 --nemesis power-loss \
     --nemesis-interval 1 --seed 1 --no-store --bin set_node atomic | grep ^digest >default
   test -s chosen
   cmp chosen default
@@ -170,7 +170,7 @@ case_same_run_in_memory() {
 case_error_before_a_sync() {
   printf '%s\n' 'read -r _' 'echo "KeyError: 7" >&2' 'echo x > file' 'sync file' \
     'exit 1' >failing.sh
-  exits 1 "$ORDAIN" test -w echo --node-count 1 --nemesis kill --no-store --no-shrink \
+  exits 1 "$ORDAIN" test -w echo --node-count 1 --nemesis power-loss --no-store --no-shrink \
     --bin sh failing.sh
   grep -q 'sent init: KeyError' stdout
 }

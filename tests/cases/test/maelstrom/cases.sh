@@ -229,3 +229,37 @@ case_results_of_a_story() {
   exits 4 on_story run kafka
   says 'no operation succeeded'
 }
+
+# As under Maelstrom, a kill keeps written data. The next process gets no second topology, and the
+# first ten messages that have arrived meanwhile. After a power loss, it gets the topology.
+case_kill() { # slow
+  node() {
+    exits "$1" "$ORDAIN" test --no-shrink --jobs 1 -w broadcast --time-limit 4 "${@:3}" \
+      --bin "$python" -- -SB restarts.py "$2"
+  }
+  node 0 topology --node-count 1 --nemesis kill
+  node 1 topology --node-count 1 --nemesis power-loss; says 'status 3'
+  node 0 backlog --node-count 2 --set '/properties=["-set_converges"]' \
+    --set '/faults=[{"at": "1s", "kill": "n0", "for": "2s"}]'
+  grep -A 1 'follow init: 10$' store/latest/node-logs/n0.log | grep -q 'old tick'
+}
+
+# A node's name is no keyword or arrow in Mermaid.
+case_names_in_mermaid() {
+  exits 0 "$ORDAIN" test -w echo --nodes end,a-x1 --time-limit 1 --no-store --trace t.mmd \
+    --bin "$python" -- -SB any_json.py 1
+  grep -qx '  participant end_ as end' t.mmd
+  grep -q '^  end_->>a_x1: ' t.mmd
+}
+
+# Servers may exchange any JSON, and the services keep numbers of any size.
+case_any_json() { # slow
+  node() {
+    exits "$1" "$ORDAIN" test --no-store --no-shrink -w echo --node-count 2 --time-limit 1 \
+      --bin "$python" -- -SB any_json.py "${@:2}"
+  }
+  large=$(printf '7%.0s' {1..700})
+  node 0 "[$large, -$large, $large.5, 1e999, \"$large\"]" lin-kv
+  node 0 '"\ud800"'
+  node 1 "0$large"; says 'not JSON'
+}

@@ -266,7 +266,7 @@ case_lazy_nodes() { # slow
   }
   lazy 4 no_reads -w txn-list-append --node-count 1 --time-limit 10
   says 'no read-only txn succeeded'
-  lazy 4 hides_keys -w lin-kv --node-count 1 --time-limit 20 --nemesis kill
+  lazy 4 hides_keys -w lin-kv --node-count 1 --time-limit 20 --nemesis power-loss
   says 'no read of the key'
   lazy 4 idle_cas -w lin-kv --node-count 1 --time-limit 8 --rate 100; says 'no cas changed a value'
   lazy 0 correct -w lin-kv --node-count 1 --time-limit 8 --rate 100

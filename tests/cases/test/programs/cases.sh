@@ -25,7 +25,7 @@ case_flags() { # slow
     --nemesis clock --no-ssh --save-scenario saved.json --no-store --format json
   says 'no-ssh is ignored'
   digest=$(value "r['digest']")
-  holds "'partition' in r['faults'] and all(r['faults'][f] for f in ('crash', 'pause', 'clock'))"
+  holds "'partition' in r['faults'] and all(r['faults'][f] for f in ('kill', 'pause', 'clock'))"
   pasted 0 "$(value "r['replay']") --format json --no-store"
   holds "r['digest'] == '$digest'"
   exits 0 "$ORDAIN" run saved.json --bin node.py --format json

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034
-ids=("$ORDAIN" test -w unique-ids --node-count 2 --time-limit 4 --rate 20 --nemesis kill
+ids=("$ORDAIN" test -w unique-ids --node-count 2 --time-limit 4 --rate 20 --nemesis power-loss
   --nemesis-interval 1 --set /config/timeout=100ms --no-shrink --no-store --format json)
 cluster=("$ORDAIN" test --cluster cluster.json)
 
