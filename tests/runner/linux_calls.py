@@ -53,6 +53,8 @@ def blocking_writes():
 @check
 def socket_pairs():
     near, far = socket.socketpair()
+    peer = near.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, 12)
+    assert struct.unpack("3i", peer)[0] == os.getpid()
     near.send(b"ab"), later(near.send, b"cd")
     assert far.recv(4, socket.MSG_WAITALL) == b"abcd"
     far.setsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO, struct.pack("ll", 0, 10000))

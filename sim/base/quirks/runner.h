@@ -106,6 +106,11 @@ inline constexpr Quirk delays_excuse_nothing = ended_by("0.14");
 inline constexpr Quirk lock_convoys_last = ended_by("0.14");
 // While a switch holds a thread, the others' arrivals at sites do not count as turns.
 inline constexpr Quirk spins_outlast_holds = ended_by("0.15");
+// Each process has its own latest clock reading, and a timerfd ends with its first descriptor. A
+// parent hears of no stop, its death sends no signal, a session is a process group, and a peer's
+// port modulo their count selects among the listeners of a port. A poll that does not wait lets no
+// signal through its mask.
+inline constexpr Quirk unrelated_processes = ended_by("0.15");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)

@@ -58,6 +58,7 @@ int64_t Call::duration_at(uint64_t address, int64_t unit) const {
   timespec time{};
   if (!tracee.read(address, &time, sizeof time)) return -1;
   if (time.tv_sec < 0 || time.tv_nsec < 0 || time.tv_nsec >= kSecond) return -1;
+  if (number == SYS_setitimer && time.tv_nsec * unit >= kSecond) return -1;
   return std::min<int64_t>(time.tv_sec, kMostSeconds) * kSecond + time.tv_nsec * unit;
 }
 

@@ -7,7 +7,9 @@
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
+#include <sys/socket.h>
 #include <sys/syscall.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -116,11 +118,13 @@ const ArgumentRule kIoctlRules[] = {{1, {kClone, kCloneRange, kDedupeRange}, fai
                                     {1, {FIONREAD, FIOCLEX, FIONCLEX}, kAllow},
                                     {1, {FIOASYNC}, kIgnore}};
 constexpr uint32_t kNameMapping = 0x53564d41;  // PR_SET_VMA
-const ArgumentRule kPrctlRules[] = {{0, {PR_SET_NAME, PR_GET_NAME, PR_SET_PDEATHSIG}, kAllow},
+const ArgumentRule kPrctlRules[] = {{0, {PR_SET_NAME, PR_GET_NAME}, kAllow},
+                                    {0, {PR_SET_PDEATHSIG, PR_GET_PDEATHSIG}, kAllow},
                                     {0, {PR_SET_MM}, kTrace},  // for move_image()
                                     // Go and libcap try these at every start.
                                     {0, {kNameMapping, PR_CAPBSET_READ}, fail_with(EINVAL)},
                                     {0, {PR_SET_DUMPABLE, PR_SET_KEEPCAPS}, kIgnore}};
+const ArgumentRule kGetsockoptRules[] = {{2, {SO_PEERCRED}, kTrace}, {0, {0}, kTraceSockets, 0}};
 const ArgumentRule kMmapRules[] = {{3, {0}, kAllow, MAP_SHARED}};
 // A copy of the program needs the memory that these two would keep from a child.
 const ArgumentRule kMadviseRules[] = {{2, {MADV_DONTFORK}, kIgnore},
@@ -241,7 +245,7 @@ constexpr SystemCall kSystemCalls[] = {
     CALL(shutdown, kAllow, nullptr, on_socket<shut_down>),
     CALL(getsockname, kAllow, report_local_name, on_socket<report_name>),
     CALL(getpeername, kAllow, report_local_name, on_socket<report_name>),
-    CALL(getsockopt, kAllow, get_local_option, on_socket<get_option>),
+    CALL(getsockopt, kAllow, get_local_option, on_socket<get_option>, kGetsockoptRules),
     CALL(setsockopt, kAllow, nullptr, on_socket<set_option>),
 
     // Time
@@ -255,13 +259,13 @@ constexpr SystemCall kSystemCalls[] = {
          DO(sleep_until_due(call, 2, (call.integer(1) & TIMER_ABSTIME) != 0))),
     CALL(sched_yield, kTrace, yield_thread),
     CALL(timer_create, kTrace, create_timer),
-    CALL(timer_settime, kTrace, DO(use_timer(call, call.process.timers))),
-    CALL(timer_gettime, kTrace, DO(use_timer(call, call.process.timers))),
-    CALL(timer_getoverrun, kTrace, DO(use_timer(call, call.process.timers))),
-    CALL(timer_delete, kTrace, DO(use_timer(call, call.process.timers))),
+    CALL(timer_settime, kTrace, use_timer),
+    CALL(timer_gettime, kTrace, use_timer),
+    CALL(timer_getoverrun, kTrace, use_timer),
+    CALL(timer_delete, kTrace, use_timer),
     CALL(timerfd_create, kTrace, create_timer_file),
-    CALL(timerfd_settime, kTrace, DO(use_timer(call, call.process.timer_files))),
-    CALL(timerfd_gettime, kTrace, DO(use_timer(call, call.process.timer_files))),
+    CALL(timerfd_settime, kTrace, use_timer_file),
+    CALL(timerfd_gettime, kTrace, use_timer_file),
     CALL(alarm, kTrace, use_alarm),
     CALL(setitimer, kTrace, use_alarm),
     CALL(getitimer, kTrace, use_alarm),
@@ -290,7 +294,7 @@ constexpr SystemCall kSystemCalls[] = {
     CALL(execve, kTrace, execute),
     CALL(exit, kTrace, exit_thread),
     CALL(exit_group, kTrace, exit_thread),
-    CALL(wait4, kTrace, DO(wait_for_child(call, call.integer(0), call.integer(2)))),
+    CALL(wait4, kTrace, DO(wait_for_child(call, call.integer(0), call.integer(2) | WEXITED))),
     CALL(waitid, kTrace, wait_for_child_by_kind),
     CALL(pidfd_open, kTrace,
          DO(call.answer(open_process_handle(call, call.integer(0), call.integer(1))))),

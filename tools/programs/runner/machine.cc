@@ -51,6 +51,7 @@ Machine::Machine(const Command& command, const ProgramStart& start, const Limits
       user_name(command.user_name) {
   if (start.network) network.emplace(start.network, start.seed);
   if (network && !has(quirk::whole_tcp_segments)) network->stack.vary_segments();
+  if (network && !has(quirk::unrelated_processes)) network->stack.hash_peers(start.seed);
   if (network && start.kernel) network->stack.inherit(start.kernel->lingering);
   may_stall = start.stalls;
   delays = start.delays;
@@ -170,7 +171,6 @@ void Machine::kill(Process& process, int status) {
   }
   process.handle = {};
   process.timers.clear();
-  process.timer_files.clear();
   process.signal_files.clear();
 }
 

@@ -49,6 +49,9 @@ struct MachineClock {
   int64_t now = 0, wall_offset = 0;
   int64_t cycles = 0;  // the last result of read_cycles()
   int64_t uptime = 0;  // ProgramStart's
+  // The machine's latest reading lies in the vDSO of the process `holder`, or here if that is 0.
+  int64_t last_reading = 0;
+  int holder = 0;
 };
 
 struct WatchedFile {
@@ -205,7 +208,8 @@ struct Process {
   // Requires that its first thread rests.
   Descriptor file(int number) const;
 
-  int id = 0, parent = 0, group = 0;
+  int id = 0, parent = 0, group = 0, session = 0;
+  int parent_thread = 0;  // whose end sends the signal of PR_SET_PDEATHSIG
   Lender lender{};
   uint64_t last_mapping = 0;  // its address; 0 if the kernel chooses addresses
   Tracee* first_thread = nullptr;
@@ -214,12 +218,14 @@ struct Process {
   std::optional<int> status{};  // for wait(), once it has ended
   int64_t cpu_seen = 0;         // its real CPU time at the last look
   int vfork_parent = 0;         // the thread that waits for its exec or exit
+  int unreported_stop = 0;      // the status of a stop or a continuation, for wait()
   bool stopped = false, shares_memory = false, traces_writes = false;
   std::optional<std::pair<int64_t, int64_t>> published_clock{};
   std::string directory = kHome;
   mode_t umask = 022;
-  std::map<int, Timer> timers{}, timer_files{};  // by id, and by descriptor
-  std::map<int, SignalOrigin> origins{};         // of pending signals
+  std::map<int, Timer> timers{};            // by id
+  std::multimap<int, Timer> timer_files{};  // by descriptor; only one of its holders lists each
+  std::map<int, SignalOrigin> origins{};    // of pending signals
   SignalSet unclaimed = 0;            // pending in one thread, but for whichever accepts them first
   int64_t cpu_time = 0;               // virtual
   std::array<Timer, 2> cpu_timers{};  // ITIMER_VIRTUAL and ITIMER_PROF, with deadlines in CPU time

@@ -46,6 +46,16 @@ case_lone_command() {
   replays results -- EXPECTED=ready sh test.sh
 }
 
+# A failure that depends on the clocks of two processes recurs, and only with a clock for each.
+case_clock_of_each_process() {
+  needs_system_of_release
+  cd quirks/unrelated_processes || exit
+  cc main.c -o main
+  replays repro.json -- ./main
+  exits 1 "$ORDAIN" replay repro.json --lenient --set fault_semantics=0.15 -- ./main
+  grep -q 'did not reproduce' stdout
+}
+
 # A command's repro keeps its date, without which the command passes.
 case_date() {
   cd command || exit

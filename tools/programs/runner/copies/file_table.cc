@@ -300,8 +300,11 @@ bool replace_open_files(const Machine& original, Machine& copy) {
   }
 
   for (auto& [number, timer] : process.timer_files) {
-    const bool is_open = timer.file.shares_description_with(old.file(number));
-    timer.file = is_open ? process.file(number) : Descriptor();
+    const Descriptor& wanted = timer.file;
+    const auto same = std::find_if(files.begin(), files.end(), [&](const OpenFile& file) {
+      return wanted.shares_description_with(file.old);
+    });
+    timer.file = same != files.end() ? same->fresh : Descriptor();
   }
   return true;
 }

@@ -58,7 +58,7 @@ std::string describe_process(const Machine& machine, const ProcessPath& path) {
   const std::string id = to_string(path.thread), parent = to_string(std::max(process.parent, 1));
   if (path.rest == "/stat") {
     std::string text = id + " (" + name + ") " + state[0] + " " + parent + " " + group + " " +
-                       group + " 0 -1 0 0 0 0 0 " +
+                       to_string(process.session) + " 0 -1 0 0 0 0 0 " +
                        to_string(process.cpu_time / (10 * kMillisecond)) + " 0 0 0 20 0 " +
                        threads + " 0 100000 16777216 4096";
     for (int field = 25; field <= 52; ++field) text += " 0";

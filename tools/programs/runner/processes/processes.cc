@@ -24,6 +24,7 @@
 #include "tools/programs/runner/processes/spawn.h"
 #include "tools/programs/runner/sanitizers.h"
 #include "tools/programs/runner/stops.h"
+#include "tools/programs/runner/time/timers.h"
 
 namespace ordain::runner {
 namespace {
@@ -53,6 +54,7 @@ Process child_of(const Process& parent, int id, bool serves_sanitizer) {
   return {.id = id,
           .parent = parent.id,
           .group = parent.group,
+          .session = parent.session,
           .lender = parent.lender,
           .last_mapping = parent.last_mapping,
           .shares_memory = parent.shares_memory,
@@ -146,9 +148,13 @@ Outcome execute_interpreter(Call& call, const Place& place) {
   return execute(call);
 }
 
-SignalOrigin describe_exit(int id, int status) {
-  const uint64_t value = WIFEXITED(status) ? WEXITSTATUS(status) : WTERMSIG(status);
-  return {WIFEXITED(status) ? CLD_EXITED : CLD_KILLED, id, value};
+bool may_join_group(const Machine& machine, const Process& process, int group) {
+  // The runner's first process leads a session, which a shell's command does not expect.
+  if (process.session == process.id) return process.parent == 0;
+  return group == process.id ||
+         std::any_of(machine.processes.begin(), machine.processes.end(), [&](const auto& entry) {
+           return entry.second.group == group && entry.second.session == process.session;
+         });
 }
 
 Outcome report_child(Call& call, int id, int status) {
@@ -159,7 +165,7 @@ Outcome report_child(Call& call, int id, int status) {
   }
   siginfo_t info{};
   if (id != 0) {
-    const SignalOrigin origin = describe_exit(id, status);
+    const SignalOrigin origin = describe_status(id, status);
     info.si_signo = SIGCHLD;
     info.si_code = origin.code;
     info.si_pid = id;
@@ -198,7 +204,9 @@ void end_process(Machine& machine, Process& process, int status) {
     const bool is_exit = !has_telling_stack(machine, status);
     report_stop(machine, {is_exit ? Stop::Kind::exit : Stop::Kind::signal}, &process);
   }
+  if (machine.clock.holder == process.id) save_last_reading(machine);
   machine.kill(process, status);
+  follow_closed_timers(machine, process);
   close_unused_files(machine);
   if (process.id == machine.first_id) {
     if (!machine.has_ended()) machine.wait_status = status;
@@ -207,17 +215,13 @@ void end_process(Machine& machine, Process& process, int status) {
   }
   release_vfork_parent(machine, process);
   update_process_handles(machine, process);
+  signal_orphans(machine, process, 0);
   for (auto& [id, child] : machine.processes) {
     if (child.parent == process.id) child.parent = 0;
   }
   if (!process.guest.empty()) note_guest_exit(machine, process, status);
   if (process.parent == 0) return;
-  for (auto& [id, thread] : machine.threads) {
-    const bool waits = thread.process == process.parent && thread.wait.what == Wait::For::child;
-    if (waits) thread.wait.woken = true;
-  }
-  send_signal(machine, machine.processes.at(process.parent), 0, SIGCHLD,
-              describe_exit(process.id, status));
+  notify_parent(machine, process, status);
   if (discards_children(machine, machine.processes.at(process.parent))) process.parent = 0;
 }
 
@@ -247,6 +251,7 @@ Outcome create_child(Call& call, const Tracee::Arguments& request) {
   Thread& child = is_thread
                       ? machine.threads[id] = {*tracee, id, call.process.id}
                       : add_process(machine, child_of(call.process, id, serves_sanitizer), *tracee);
+  if (!is_thread) machine.process_of(child).parent_thread = call.thread.id;
   if ((flags & CLONE_PARENT_SETTID) != 0) call.tracee.put(parent_id_at, id);
   if ((flags & CLONE_PIDFD) != 0) {
     call.tracee.put(parent_id_at, static_cast<int>(open_process_handle(call, id, 0)));
@@ -275,9 +280,12 @@ Outcome exit_thread(Call& call) {
     wake_futex(machine, call.process.id, call.thread.clear_at_exit, 1);
   }
   // The first thread stays, because the kernel would report its exit only after all others.
-  if (call.thread.id == call.process.id)
-    return call.park({.what = Wait::For::ever, .deadline = {}});
-  retire_thread(call.thread);
+  if (call.thread.id == call.process.id) {
+    call.park({.what = Wait::For::ever, .deadline = {}});
+  } else {
+    retire_thread(call.thread);
+  }
+  signal_orphans(machine, call.process, call.thread.id);
   return Outcome::suspend;
 }
 
@@ -305,6 +313,7 @@ Outcome execute(Call& call) {
   for (auto& [id, thread] : machine.threads) {
     if (thread.process == first.process && id != first.id && !thread.gone) retire_thread(thread);
   }
+  save_last_reading(machine);
   const uint64_t path = place.is_direct ? call.arguments[0] : first.tracee.stage(place.real);
   const long result = first.tracee.call(SYS_execve, {path, call.arguments[1], call.arguments[2]});
   result == Tracee::kExecuted ? prepare_image(machine, first) : first.tracee.skip_call(result);
@@ -313,8 +322,9 @@ Outcome execute(Call& call) {
   return Outcome::suspend;
 }
 
-// `wanted` is as for waitpid().
+// `wanted` is as for waitpid(), and `options` as for waitid().
 Outcome wait_for_child(Call& call, int wanted, int options) {
+  if ((options & (WEXITED | WSTOPPED | WCONTINUED)) == 0) return call.answer(-EINVAL);
   if (call.waited && !call.waited->woken) return call.interrupt();
   const int group = wanted == 0 ? call.process.group : -wanted;
   bool has_child = false;
@@ -322,9 +332,14 @@ Outcome wait_for_child(Call& call, int wanted, int options) {
     if (child.parent != call.process.id) continue;
     if (wanted != -1 && wanted != id && child.group != group) continue;
     has_child = true;
-    if (!child.status) continue;
-    if ((options & WNOWAIT) == 0) child.parent = 0;  // the scheduler then forgets it
-    return report_child(call, id, *child.status);
+    const int status = child.status.value_or(child.unreported_stop);
+    const int kind = child.status ? WEXITED : WIFSTOPPED(status) ? WSTOPPED : WCONTINUED;
+    if ((options & kind) == 0 || (!child.status && status == 0)) continue;
+    if ((options & WNOWAIT) == 0) {
+      child.unreported_stop = 0;
+      if (child.status) child.parent = 0;  // the scheduler then forgets it
+    }
+    return report_child(call, id, status);
   }
   if (!has_child) return call.answer(-ECHILD);
   if ((options & WNOHANG) != 0) return report_child(call, 0, 0);
@@ -337,10 +352,21 @@ Outcome use_process_group(Call& call) {
   const int id = names_process && call.integer(0) != 0 ? call.integer(0) : call.process.id;
   const auto found = call.machine.processes.find(id);
   if (found == call.machine.processes.end()) return call.answer(-ESRCH);
-  int& group = found->second.group;
-  if (call.number == SYS_setsid) group = id;
-  if (call.number != SYS_setpgid) return call.answer(group);
-  group = call.integer(1) != 0 ? call.integer(1) : id;
+  Process& process = found->second;
+  const bool is_strict = !call.machine.has(quirk::unrelated_processes);
+  if (is_strict && process.status && process.parent == 0) return call.answer(-ESRCH);  // reaped
+  if (call.number == SYS_setsid) {
+    if (is_strict && process.group == id && process.parent != 0) return call.answer(-EPERM);
+    process.group = process.session = id;
+  }
+  if (call.number != SYS_setpgid)
+    return call.answer(call.number == SYS_getsid ? process.session : process.group);
+  const int group = call.integer(1) != 0 ? call.integer(1) : id;
+  if (is_strict && id != call.process.id && process.parent != call.process.id)
+    return call.answer(-ESRCH);
+  if (is_strict && !may_join_group(call.machine, process, group)) return call.answer(-EPERM);
+  process.group = group;
+  if (!is_strict) process.session = group;
   return call.answer(0);
 }
 

@@ -1,11 +1,14 @@
 #include "tools/programs/runner/processes/signals.h"
 
 #include <fcntl.h>
+#include <sys/prctl.h>
 #include <sys/ptrace.h>
 #include <sys/signalfd.h>
 #include <sys/syscall.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <bit>
 #include <csignal>
 #include <cstring>
@@ -20,18 +23,16 @@
 namespace ordain::runner {
 namespace {
 
-enum class Disposition : uint8_t { ignored, handled, fatal };
+enum class Disposition : uint8_t { ignored, handled, stops, fatal };
 
 Disposition disposition(const Process& process, int signal) {
   const std::string status = contents_of(proc_entry(process.real, "status"));
   const SignalSet bit = signal_bit(signal);
   if ((number_after(status, "SigCgt:", 16) & bit) != 0) return Disposition::handled;
   SignalSet ignored = number_after(status, "SigIgn:", 16);
-  for (const int harmless :
-       {SIGCHLD, SIGURG, SIGWINCH, SIGCONT, SIGSTOP, SIGTSTP, SIGTTIN, SIGTTOU}) {
-    ignored |= signal_bit(harmless);
-  }
-  return (ignored & bit) != 0 ? Disposition::ignored : Disposition::fatal;
+  for (const int harmless : {SIGCHLD, SIGURG, SIGWINCH, SIGCONT}) ignored |= signal_bit(harmless);
+  if ((ignored & bit) != 0) return Disposition::ignored;
+  return signal >= SIGSTOP && signal <= SIGTTOU ? Disposition::stops : Disposition::fatal;
 }
 
 // The start of the kernel's struct sigaction.
@@ -104,6 +105,26 @@ bool pass_to_signal_file(Process& process, int signal) {
   return false;
 }
 
+// Linux lets only SIGSTOP stop a group that no parent in its session could continue.
+bool has_job_control(const Machine& machine, const Process& process) {
+  if (machine.has(quirk::unrelated_processes)) return false;
+  return std::any_of(machine.processes.begin(), machine.processes.end(), [&](const auto& entry) {
+    const Process& member = entry.second;
+    if (member.group != process.group || member.status || member.parent == 0) return false;
+    const Process& parent = machine.processes.at(member.parent);
+    return parent.group != member.group && parent.session == member.session;
+  });
+}
+
+void stop_or_continue(Machine& machine, Process& process, int signal) {
+  constexpr int kContinued = 0xFFFF;
+  const bool stops = signal != SIGCONT;
+  if (std::exchange(process.stopped, stops) == stops || machine.has(quirk::unrelated_processes))
+    return;
+  process.unreported_stop = stops ? W_STOPCODE(signal) : kContinued;
+  notify_parent(machine, process, process.unreported_stop);
+}
+
 }  // namespace
 
 void send_signal(Machine& machine, Process& process, int thread_id, int signal,
@@ -114,11 +135,16 @@ void send_signal(Machine& machine, Process& process, int thread_id, int signal,
   if (signal == SIGSTOP && process.id == machine.first_id && !may_continue) {
     return machine.finish(ProgramEnd::killed, "was stopped by SIGSTOP");
   }
-  if (signal == SIGSTOP || signal == SIGCONT) process.stopped = signal == SIGSTOP;
+  if (signal == SIGSTOP || signal == SIGCONT) stop_or_continue(machine, process, signal);
   Thread* receiver = choose_receiver(machine, process, thread_id, signal);
   if (receiver == nullptr || signal == SIGSTOP) return;
   const bool is_blocked = (receiver->tracee.blocked_signals() & signal_bit(signal)) != 0;
-  if (!is_blocked && disposition(process, signal) == Disposition::ignored) return;
+  if (!is_blocked) {
+    const Disposition action = disposition(process, signal);
+    if (action == Disposition::stops && has_job_control(machine, process))
+      stop_or_continue(machine, process, signal);
+    if (action == Disposition::stops || action == Disposition::ignored) return;
+  }
   process.origins[signal] = origin;
   if (is_blocked && pass_to_signal_file(process, signal)) return;
   receiver->queued |= signal_bit(signal);
@@ -142,6 +168,37 @@ void claim_signals(Machine& machine, Thread& thread, SignalSet wanted) {
 void claim_unblocked_signals(Machine& machine, Thread& thread) {
   if (machine.process_of(thread).unclaimed == 0) return;
   claim_signals(machine, thread, ~thread.tracee.blocked_signals());
+}
+
+SignalOrigin describe_status(int id, int status) {
+  if (WIFCONTINUED(status)) return {CLD_CONTINUED, id, SIGCONT};
+  if (WIFSTOPPED(status)) return {CLD_STOPPED, id, uint64_t(WSTOPSIG(status))};
+  if (WIFEXITED(status)) return {CLD_EXITED, id, uint64_t(WEXITSTATUS(status))};
+  return {CLD_KILLED, id, uint64_t(WTERMSIG(status))};
+}
+
+void notify_parent(Machine& machine, const Process& process, int status) {
+  if (process.parent == 0) return;
+  for (auto& [id, thread] : machine.threads) {
+    const bool waits = thread.process == process.parent && thread.wait.what == Wait::For::child;
+    if (waits) thread.wait.woken = true;
+  }
+  Process& parent = machine.processes.at(process.parent);
+  if (process.status || (action_for(*parent.first_thread, SIGCHLD).flags & SA_NOCLDSTOP) == 0)
+    send_signal(machine, parent, 0, SIGCHLD, describe_status(process.id, status));
+}
+
+// The kernel keeps and inherits the setting, but its real parent is the runner.
+void signal_orphans(Machine& machine, const Process& parent, int thread_id) {
+  if (machine.has(quirk::unrelated_processes)) return;
+  for (auto& [id, thread] : machine.threads) {
+    Process& child = machine.process_of(thread);
+    if (thread.gone || child.parent != parent.id) continue;
+    if (thread_id != 0 && child.parent_thread != thread_id) continue;
+    if (thread.tracee.call(SYS_prctl, {PR_GET_PDEATHSIG, vdso::kScratch}) != 0) continue;
+    if (const int signal = thread.tracee.get<int>(vdso::kScratch))
+      send_signal(machine, child, 0, signal, {SI_USER, parent.id});
+  }
 }
 
 bool discards_children(Machine& machine, const Process& parent) {
@@ -244,7 +301,9 @@ Outcome signal_processes(Call& call, int target, int thread_id, int signal) {
       (std::abs(target) < machine.first_id || target >= machine.next_id)) {
     return call.refuse(ESRCH, "", "a node can signal only its own processes");
   }
-  if (receivers.empty() || (thread_id != 0 && !machine.threads.contains(thread_id))) {
+  const auto thread = machine.threads.find(thread_id);
+  const bool has_thread = thread != machine.threads.end() && thread->second.process == target;
+  if (receivers.empty() || (thread_id != 0 && !has_thread)) {
     return call.answer(-ESRCH);
   }
   for (const int id : receivers) {

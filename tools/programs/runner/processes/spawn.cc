@@ -250,8 +250,9 @@ void spawn(Machine& machine, const Command& command, const std::string& guest) {
   traceable.writer = lender.programs_end = {};
 
   const int id = machine.next_id++;
-  Thread& thread = add_process(machine, {.id = id, .group = id, .lender = lender, .guest = guest},
-                               Tracee(child));
+  Thread& thread =
+      add_process(machine, {.id = id, .group = id, .session = id, .lender = lender, .guest = guest},
+                  Tracee(child));
   machine.process_of(thread).directory = command.directory;
   machine.process_of(thread).stopped = !command.guests.empty();
   machine.process_of(thread).user = machine.process_of(thread).user_group = machine.first_user();
@@ -290,6 +291,7 @@ void prepare_image(Machine& machine, Thread& thread) {
   if (!keeps_kernel_layout(machine.rules)) move_image(process, tracee);
   if (process.id == machine.first_id && machine.hides_startup()) {
     machine.random = machine.random_at_start;
+    if (machine.may_become_model()) machine.clock.last_reading = 0;
   }
   edit_auxiliary_vector(machine, tracee);
   processor::prepare_thread(tracee);

@@ -299,7 +299,7 @@ Outcome poll_when_ready(Call& call) {
     return call.waited->mask ? pass_for_signal(call, *call.waited) : call.answer(-EINTR);
   }
   call.machine.streams.feed();
-  forget_closed_timers(call.process);
+  follow_closed_timers(call.machine, call.process);
   PollRequest request = decode_poll(call);
   std::vector<WatchedSocket> sockets = take_sockets(call, request.files);
   if (has_ready_socket(call.machine, sockets) || any_ready(call.process, request.files)) {
@@ -311,6 +311,10 @@ Outcome poll_when_ready(Call& call) {
             .sockets = std::move(sockets)};
   if (request.mask_address != 0) wait.mask = call.tracee.get<SignalSet>(request.mask_address);
   if (request.timeout == 0) {
+    // Unlike epoll, ppoll and pselect look for signals even if they may not wait.
+    const SignalSet due = (call.thread.queued | call.thread.raised) & ~wait.mask.value_or(~0UL);
+    if (due != 0 && updated_timeout(call) != 0 && !call.machine.has(quirk::unrelated_processes))
+      return pass_for_signal(call, wait);
     const std::optional<Deadline> nap = count_idle_call(call.machine, call.thread);
     if (!nap) return answer_nothing_ready(call);
     wait.deadline = *nap;

@@ -12,6 +12,8 @@
 #include <ctime>
 
 #include "sim/base/quirks/runner.h"
+#include "sim/core/machine_assert.h"
+#include "tools/programs/runner/files/process_files.h"
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/processes/signals.h"
 #include "tools/programs/runner/time/busy_time.h"
@@ -24,6 +26,7 @@ namespace ordain::runner {
 namespace {
 
 constexpr int kAlarmTimer = -1;  // the id of the timer of alarm() and setitimer()
+constexpr uint64_t kLastReading = vdso::kClock + offsetof(vdso::ClockData, last_reading);
 
 bool is_wall_clock(int clock) {
   return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE ||
@@ -63,7 +66,12 @@ Outcome nap_for_clock(Call& call) {
   Wait& wait = call.thread.wait;
   wait.has_exhausted_clock = true;
   if (!std::exchange(call.thread.only_reads_clock, true)) {
-    wait.deadline.at = std::min(wait.deadline.at, call.machine.clock.now + kLongestNapAmongCalls);
+    // Processes that share the lead use it up sooner, so none of their naps is shorter.
+    const Machine& machine = call.machine;
+    const bool shares_lead =
+        machine.network && machine.processes.size() > 1 && !machine.has(quirk::unrelated_processes);
+    const int64_t latest = machine.clock.now + kLongestNapAmongCalls;
+    if (shares_lead || wait.deadline.at > latest) wait.deadline.at = latest;
   }
   return Outcome::suspend;
 }
@@ -145,18 +153,38 @@ int64_t expire(Timer& timer, int64_t now) {
 }
 
 void fire_timers(Machine& machine, Process& process) {
-  forget_closed_timers(process);
   for (auto& [number, timer] : process.timer_files) {
     const int64_t count = expire(timer, machine.clock.now);
     if (count > 0) eventfd_write(timer.file.get(), count);
   }
-  std::vector<Timer> due;  // a signal may end the process, which removes its timers
+  std::map<int, Timer> due;  // a signal may end the process, which removes its timers
   for (auto& [id, timer] : process.timers) {
-    if (expire(timer, machine.clock.now) > 0 && timer.signal != 0) due.push_back(timer);
+    if (expire(timer, machine.clock.now) > 0 && timer.signal != 0) due.emplace(id, timer);
   }
-  for (const Timer& timer : due) {
-    send_signal(machine, process, timer.thread, timer.signal, {SI_TIMER, 0, timer.value});
+  for (const auto& [id, timer] : due) {
+    const int code = id == kAlarmTimer ? int{SI_KERNEL} : int{SI_TIMER};
+    send_signal(machine, process, timer.thread, timer.signal, {code, 0, timer.value});
   }
+}
+
+void give_to_holder(Machine& machine, const Timer& timer) {
+  for (auto& [id, process] : machine.processes) {
+    for (const int number : open_descriptors(process)) {
+      if (process.emulated.contains(number)) continue;
+      if (!timer.file.shares_description_with(process.file(number))) continue;
+      process.timer_files.emplace(number, timer);
+      return;
+    }
+  }
+}
+
+// Only one thread runs at a time, so the latest reading can travel with the turn. Returns whether
+// the process has yet to get it.
+bool hand_over_clock(Machine& machine, int process) {
+  if (machine.clock.holder == process || machine.has(quirk::unrelated_processes)) return false;
+  save_last_reading(machine);
+  machine.clock.holder = process;
+  return true;
 }
 
 template <class AnyMachine, class Visitor>
@@ -180,6 +208,7 @@ void advance_clock(Machine& machine, int64_t now, int64_t wall_offset) {
   }
   machine.clock.now = std::max(now, machine.clock.now);
   machine.clock.wall_offset = wall_offset;
+  for (auto& [id, process] : machine.processes) follow_closed_timers(machine, process);
   for (auto& [id, process] : machine.processes) fire_timers(machine, process);
 }
 
@@ -198,7 +227,16 @@ int64_t clock_tick(const Machine& machine) {
   return machine.has(quirk::short_clock_ticks) ? vdso::kShortTick : vdso::kTick;
 }
 
+void save_last_reading(Machine& machine) {
+  const int holder = std::exchange(machine.clock.holder, 0);
+  if (holder == 0) return;
+  const Process& process = machine.processes.at(holder);
+  MACHINE_ASSERT(!process.status);
+  machine.clock.last_reading = process.first_thread->get<int64_t>(kLastReading);
+}
+
 void publish_clock(Machine& machine, const Thread& thread) {
+  const bool is_new_holder = hand_over_clock(machine, thread.process);
   const MachineClock& clock = machine.clock;
   auto& published = machine.process_of(thread).published_clock;
   const int64_t lag =
@@ -206,7 +244,7 @@ void publish_clock(Machine& machine, const Thread& thread) {
           ? std::min(clock.monotonic() - published->first, vdso::kLongestLag)
           : 0;
   const std::pair current{clock.monotonic() - lag, clock.wall() - clock.monotonic()};
-  if (published == current && lag == 0) return;
+  if (published == current && lag == 0 && !is_new_holder) return;
   const int64_t node_start = clock.monotonic() - clock.now + ProgramLauncher::kHeadStart;
   const bool ends_startup =
       published && published->first < node_start && node_start <= current.first;
@@ -214,15 +252,27 @@ void publish_clock(Machine& machine, const Thread& thread) {
     thread.tracee.put(vdso::kClock + offsetof(vdso::ClockData, countdown), int64_t{0});
   }
   published = current;
-  thread.tracee.put(vdso::kClock, std::array{current.first, current.second,
-                                             machine.has(quirk::no_cpu_time) ? 0 : vdso::kJump,
-                                             vdso::kLead + lag, clock_tick(machine)});
+  const vdso::ClockData data{current.first,
+                             current.second,
+                             machine.has(quirk::no_cpu_time) ? 0 : vdso::kJump,
+                             vdso::kLead + lag,
+                             clock_tick(machine),
+                             clock.last_reading,
+                             0};
+  const size_t size = is_new_holder ? offsetof(vdso::ClockData, countdown)
+                                    : offsetof(vdso::ClockData, last_reading);
+  thread.tracee.write(vdso::kClock, {reinterpret_cast<const char*>(&data), size});
 }
 
-void forget_closed_timers(Process& process) {
+void follow_closed_timers(Machine& machine, Process& process) {
+  std::vector<Timer> closed;
   std::erase_if(process.timer_files, [&](const auto& entry) {
-    return !entry.second.file.shares_description_with(process.file(entry.first));
+    if (entry.second.file.shares_description_with(process.file(entry.first))) return false;
+    closed.push_back(entry.second);
+    return true;
   });
+  if (machine.has(quirk::unrelated_processes)) return;
+  for (const Timer& timer : closed) give_to_holder(machine, timer);
 }
 
 int64_t next_deadline(const Machine& machine) {
@@ -240,11 +290,10 @@ Outcome read_clock(Call& call) {
       return read_cpu_clock(call, id);
   }
   const MachineClock& clock = call.machine.clock;
-  const uint64_t last = vdso::kClock + offsetof(vdso::ClockData, last_reading);
-  int64_t reading =
-      std::max(call.tracee.get<int64_t>(last) + clock_tick(call.machine), clock.monotonic());
+  int64_t reading = std::max(call.tracee.get<int64_t>(kLastReading) + clock_tick(call.machine),
+                             clock.monotonic());
   if (reading > clock.monotonic() + vdso::kLead) return nap_for_clock(call);
-  call.tracee.put(last, reading);
+  call.tracee.put(kLastReading, reading);
   if (call.number != SYS_clock_gettime || is_wall_clock(call.integer(0))) {
     reading += clock.wall() - clock.monotonic();
     if (call.machine.may_become_model()) reading = log_date(call.tracee, reading);
@@ -312,20 +361,34 @@ Outcome create_timer(Call& call) {
 
 // An eventfd is read and polled like a timerfd, but the runner decides when it is ready.
 Outcome create_timer_file(Call& call) {
+  if (call.integer(0) < 0 || call.integer(0) >= CLOCK_TAI) return call.answer(-EINVAL);
   const long number = call.tracee.call(SYS_eventfd2, {0, call.arguments[1]});
   if (number >= 0) {
-    call.process.timer_files[number] = {.wall_clock = is_wall_clock(call.integer(0)),
-                                        .file = call.process.file(number)};
+    follow_closed_timers(call.machine, call.process);
+    call.process.timer_files.emplace(number, Timer{.wall_clock = is_wall_clock(call.integer(0)),
+                                                   .file = call.process.file(number)});
   }
   return call.answer(number);
 }
 
-Outcome use_timer(Call& call, std::map<int, Timer>& timers) {
+Outcome use_timer_file(Call& call) {
+  const Descriptor file = call.process.file(call.integer(0));
+  for (auto& [id, process] : call.machine.processes) {
+    for (auto& [number, timer] : process.timer_files) {
+      if (!timer.file.shares_description_with(file)) continue;
+      if (call.number == SYS_timerfd_gettime) return report_timer(call, timer, call.arguments[1]);
+      return arm_timer(call, timer, 2, (call.integer(1) & TIMER_ABSTIME) != 0);
+    }
+  }
+  return call.answer(file ? -EINVAL : -EBADF);
+}
+
+Outcome use_timer(Call& call) {
+  std::map<int, Timer>& timers = call.process.timers;
   const auto found = timers.find(call.integer(0));
   if (found == timers.end()) return call.answer(-EINVAL);
   switch (call.number) {
     case SYS_timer_settime:
-    case SYS_timerfd_settime:
       return arm_timer(call, found->second, 2, (call.integer(1) & TIMER_ABSTIME) != 0);
     case SYS_timer_delete:
       timers.erase(found);
@@ -349,6 +412,7 @@ Outcome use_alarm(Call& call) {
 }
 
 Outcome answer_resolution(Call& call) {
+  if (call.integer(0) > CLOCK_TAI) return call.answer(-EINVAL);
   call.put_duration(call.arguments[1], 1);
   return call.answer(0);
 }

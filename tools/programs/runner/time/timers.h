@@ -14,11 +14,15 @@ void charge_cpu_time(Machine& machine, Thread& thread, int64_t time);
 // Returns the least difference between two readings of a clock.
 int64_t clock_tick(const Machine& machine);
 
-// Updates the clock in the thread's vDSO, if it is out of date.
+// Updates the clock in the thread's vDSO, if it is out of date or another process has run.
 void publish_clock(Machine& machine, const Thread& thread);
 
-// Drops the timerfds that the process has closed. An epoll instance would otherwise report them.
-void forget_closed_timers(Process& process);
+// Saves the machine's latest clock reading, before the memory that holds it goes away.
+void save_last_reading(Machine& machine);
+
+// Moves the timerfds that the process has closed to another descriptor of the same file. Drops
+// those without one, which an epoll instance would otherwise report.
+void follow_closed_timers(Machine& machine, Process& process);
 
 // Returns the earliest deadline of a thread or timer.
 int64_t next_deadline(const Machine& machine);

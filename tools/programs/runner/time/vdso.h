@@ -41,7 +41,7 @@ struct ClockData {
       jump;  // written by the runner: kJump, or 0 for engine 0.7, which has no CPU clocks either
   int64_t lead;  // written by the runner: the most by which a reading may exceed `monotonic`
   int64_t tick;  // written by the runner
-  int64_t last_reading;  // written by the process
+  int64_t last_reading;  // written by the process, and by the runner after another one has run
   int64_t countdown;     // to the next jump; written by the process
 };
 

@@ -199,7 +199,9 @@ SocketId Stack::find_receiver(Protocol protocol, const Packet& packet) const {
     best_rank = rank;
     best.push_back(user->second);
   }
-  return best.empty() ? 0 : best[(packet.from + packet.from_port) % best.size()];
+  uint64_t peer = packet.from + packet.from_port;
+  if (peer_key_) peer = SplitMix(*peer_key_ ^ peer).next();
+  return best.empty() ? 0 : best[peer % best.size()];
 }
 
 // Follows every change to a socket, and may erase it.

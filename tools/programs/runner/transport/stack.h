@@ -61,7 +61,8 @@ class Stack {
  public:
   Stack(uint32_t address, uint64_t seed) : address_(address), random_(seed ^ address) {}
 
-  void vary_segments() { varies_segments_ = true; }  // of later connections, as in Connection
+  void vary_segments() { varies_segments_ = true; }   // of later connections, as in Connection
+  void hash_peers(uint64_t key) { peer_key_ = key; }  // to choose among sockets with SO_REUSEPORT
   SharedLoopback& loopback() { return loopback_; }
   // Returns the ports of closed connections in TIME-WAIT or on the way there, the earliest first.
   std::vector<LingeringPort> lingering_ports() const;
@@ -133,6 +134,7 @@ class Stack {
   SharedLoopback loopback_;
   SocketNotes notes_{address_};
   bool varies_segments_ = false;
+  std::optional<uint64_t> peer_key_;
   int64_t now_ = 0, wall_ = 0;
   uint64_t stamp_ = 0;
   std::map<SocketId, Socket> sockets_;
