@@ -17,9 +17,8 @@ SEEDS = 1, 2
 
 def listed_differences():
     manual = (ROOT / "tools/docs/runner.md").read_text()
-    tables = re.findall(r"(?m)^\| (?:Subject \| Under Ordain|Facility) .*\n.*\n((?:\|.*\n)+)",
-                        manual)
-    return re.findall(r"(?m)^\| (.*?) \|", "".join(tables))
+    table = manual.partition("## Differences from a real machine")[2].partition("\n#")[0]
+    return re.findall(r"(?m)^\| (.*?) \|", table)
 
 
 def by_probe(lines):

@@ -1,11 +1,11 @@
 // Signals, pipes and time for the probes of processes.
 #include <poll.h>
 #include <pthread.h>
+#include <signal.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
 #include <time.h>
-
-#include "probe.h"
+#include <unistd.h>
 
 enum { kMs = 1000000 };
 static volatile sig_atomic_t signal_count;

@@ -5,6 +5,7 @@
 #include <sys/socket.h>
 
 #include "common.h"
+#include "probe.h"
 
 PROBE(exit_statuses) {
   SHOW(status_of(CHILD(_exit(259))));

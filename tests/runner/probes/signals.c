@@ -5,6 +5,7 @@
 #include <sys/signalfd.h>
 
 #include "common.h"
+#include "probe.h"
 
 static int is_pending(int number) {
   sigset_t set;

@@ -6,6 +6,7 @@
 #include <sys/socket.h>
 
 #include "common.h"
+#include "probe.h"
 
 static char bytes[1 << 18];
 

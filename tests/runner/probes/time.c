@@ -4,6 +4,7 @@
 #include <sys/timerfd.h>
 
 #include "common.h"
+#include "probe.h"
 
 static long after_readings(int count) {
   while (--count > 0) now(CLOCK_MONOTONIC);

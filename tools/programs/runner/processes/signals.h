@@ -17,10 +17,10 @@ void send_signal(Machine& machine, Process& process, int thread_id, int signal,
 void claim_signals(Machine& machine, Thread& thread, SignalSet wanted);
 void claim_unblocked_signals(Machine& machine, Thread& thread);
 
-// Tells the process's parent of its end, stop or continuation. `status` is as for wait().
+// Notifies the process's parent of its end, stop or continuation. `status` is as for wait().
 void notify_parent(Machine& machine, const Process& process, int status);
 
-// Returns what SIGCHLD and waitid() tell of such a status.
+// Returns what SIGCHLD and waitid() report of such a status.
 SignalOrigin describe_status(int id, int status);
 
 // Sends the signals of PR_SET_PDEATHSIG to the children of a thread or, for 0, of all threads.
