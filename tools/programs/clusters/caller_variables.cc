@@ -38,7 +38,6 @@ constexpr auto kCodeVariables = std::to_array<CodeVariable>({
     {"PYTHONPATH"},
     {"RUBYLIB"},
     {"CARGO_HOME", CodeVariable::Kind::folder, ".cargo"},
-    {"CARGO_TARGET_DIR", CodeVariable::Kind::folder},
     {"CONDA_PREFIX", CodeVariable::Kind::folder},
     {"GEM_HOME", CodeVariable::Kind::folder},
     {"GOROOT", CodeVariable::Kind::folder},
@@ -140,13 +139,15 @@ std::vector<std::string> caller_variables(const ClusterFile& file, EngineRules r
   return out;
 }
 
-// The command has its own search path and working directory, and could not write to a real TMPDIR.
+// The command has its own search path and working directory, and could not write to a real TMPDIR
+// or CARGO_TARGET_DIR.
 std::vector<std::string> exported_variables() {
   std::vector<std::string> out;
   for (char** each = environ; *each != nullptr; ++each) {
     const std::string name = NameAndValue(*each).name;
     const bool is_plain = !name.empty() && size_of_variable_name(name) == name.size();
-    if (is_plain && !is_listed(name, {"PATH", "PWD", "TMPDIR"})) out.push_back(name);
+    if (is_plain && !is_listed(name, {"CARGO_TARGET_DIR", "PATH", "PWD", "TMPDIR"}))
+      out.push_back(name);
   }
   std::ranges::sort(out);
   return out;

@@ -63,7 +63,7 @@ void add_build_of_cargo_test(ClusterFile& file) {
   const auto add = [&](const std::string& word) {
     file.build_command.emplace_back(job.command.front()).text = replace_all(word, "{{", "{{{{");
   };
-  add("env");
+  for (const char* word : {"env", "-u", "CARGO_TARGET_DIR"}) add(word);  // it must fill the copy
   for (const auto& [name, value] : job.environment) {
     if (name.starts_with("CARGO_") || name.starts_with("RUST"))
       add(name + '=' + expand(value, file, {&job, 1}));

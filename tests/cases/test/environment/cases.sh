@@ -25,21 +25,23 @@ END
     tested 0 -- NODE_PATH=own sh test.sh
 }
 
-# `cargo test` tests the present sources, although it compares only their dates.
+# `cargo test` tests the present sources, although it compares only their dates, and wherever the
+# caller keeps its binaries.
 case_cargo_builds_first() {
   clone first
   mkdir "$here/bin"
   cat >"$here/bin/cargo" <<'END'
 #!/bin/sh
 [ -z "$READ_ONLY" ] || true >"$READ_ONLY/.package-cache"
-if [ src/lib -nt binary ]; then sed "s/FLAGS/$RUSTFLAGS/" src/lib >binary; fi
-[ "$*" = '+stable test --no-run' ] || exec sh binary
+binary=${CARGO_TARGET_DIR:-.}/binary
+if [ src/lib -nt "$binary" ]; then sed "s/FLAGS/$RUSTFLAGS/" src/lib >"$binary"; fi
+[ "$*" = '+stable test --no-run' ] || exec sh "$binary"
 END
   chmod +x "$here/bin/cargo"
   echo 'exit 0' >binary
   touch -d yesterday binary
   echo 'exit FLAGS' >src/lib
-  PATH=$here/bin:$PATH tested 1 --env "READ_ONLY=${ORDAIN%/*}" -- \
+  CARGO_TARGET_DIR=$PWD PATH=$here/bin:$PATH tested 1 --env "READ_ONLY=${ORDAIN%/*}" -- \
     RUSTFLAGS=7 cargo +stable test --doc -- --nocapture
   grep -q 'status 7' stdout
   if grep refused stdout; then fail 'a lock that Cargo does not need is blamed'; fi
