@@ -14,7 +14,7 @@ constexpr int kRoundsOfSpin = 8;
 constexpr int64_t kArrivalsPerTurn = 4;
 // Threads that work would yield to each other for ever, at 0.1 ms for each arrival. One of them
 // must therefore go on unwatched, and a thread that stays at a single site is the last choice.
-constexpr int64_t kMostArrivals = 256, kMostArrivalsAtOneSite = 1024;
+constexpr int64_t kMostArrivalsOfWork = 256, kMostArrivalsAtOneSite = 1024;
 // A thread that has yielded runs when no other can, unless they keep making calls.
 constexpr int64_t kTurnsOfYield = 256;
 
@@ -48,7 +48,7 @@ bool SpinYields::yields(Machine& machine, Thread& thread, std::optional<uint64_t
   const uint64_t last = std::exchange(thread.site_rank, rank.value_or(thread.site_rank));
   if (!watches_) return false;
   thread.spinning_since.reset();
-  const int64_t most = thread.site_rank != last ? kMostArrivals : kMostArrivalsAtOneSite;
+  const int64_t most = thread.site_rank != last ? kMostArrivalsOfWork : kMostArrivalsAtOneSite;
   if (!has_held_thread_ && ++arrivals_ > most) {
     arrivals_ = INT64_MAX;
     watches_ = false;
