@@ -1,4 +1,6 @@
 // Signals, pipes and time for the probes of processes.
+#pragma once
+
 #include <poll.h>
 #include <pthread.h>
 #include <signal.h>

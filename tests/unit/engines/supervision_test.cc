@@ -363,7 +363,7 @@ TEST_F(Supervision, ASlowHandlerHidesNoFailureOfAnOlderEngine) {
   drums("fail_slowly");
   expect_says("run s.json", 1, "no_hang");
   output("run s.json --set /limits/handler_time=1m --save-repro old.json", 1);
-  Value repro = saved("old.json");
+  Value repro = read_json(test::read_text(path("old.json")), "old.json");
   repro.erase("limits");
   repro.find("repro")->set("engine", Value::string("0.14"));
   write_file("old.json", write_value(repro));
