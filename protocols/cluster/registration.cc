@@ -68,8 +68,9 @@ std::shared_ptr<const AnyTable> config_table() {
              "the time from which the aimed search may add faults, whatever the rules' intervals")
       .at_least(0)
       .field(date_field())
-      .field("unprivileged", &ScenarioConfig::unprivileged,
-             "whether the modes of files refuse a lone command; on unless root starts the test")
+      .field(
+          "unprivileged", &ScenarioConfig::unprivileged,
+          "whether a lone command runs as a user other than root; on unless root starts the test")
       .inlined(&ScenarioConfig::host, hosting::host_settings_table())
       .share();
 }

@@ -121,6 +121,11 @@ class Modes(Project):
         self.assertIn("the digest is the same", flat(self.ordain(row(report, "reproduce"))))
         self.ordain("test -- sh -c 'echo >secret'", 0 if os.geteuid() == 0 else 1)
 
+    def test_such_a_command_is_not_root_and_owns_its_project(self):
+        self.write("check", "set -e; [ $(id -u) != 0 ]; [ -O . ]; [ -O check ]\n"
+                   "mkdir in out; touch in/file; chmod 555 in; tar c in | tar x -C out\n")
+        self.ordain("test --set /config/unprivileged=true -- sh check")
+
     def test_they_apply_to_the_user_of_a_role(self):
         self.write("Procfile", "job: touch secret; chmod 0 secret; cat secret\n")
         for user, status in ("root", 0), ("worker", 1):

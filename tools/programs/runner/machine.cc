@@ -65,7 +65,8 @@ Machine::Machine(const Command& command, const ProgramStart& start, const Limits
   allows_child_crashes =
       has(quirk::child_crashes_allowed) ||
       std::count(variables.begin(), variables.end(), "ORDAIN_CHILD_CRASHES=allow") > 0;
-  is_unprivileged = is_listed("ORDAIN_FILES=unprivileged", start.environment);
+  if (user_name.empty() && is_listed("ORDAIN_FILES=unprivileged", start.environment))
+    user_name = "node";  // as in the variable USER
   if (!has(quirk::sorted_folders) && !is_listed("ORDAIN_FILES=sorted", start.environment))
     folder_order = start.seed;
   const UserScope as_user(isolation.user);

@@ -352,7 +352,6 @@ struct Machine {
   std::set<std::string> early_lookups;  // inner paths, while may_become_model()
   bool has_listed_own_directory = false;
   bool has_shown_folder_order = false;
-  bool is_unprivileged = false;          // modes refuse root too
   std::optional<uint64_t> folder_order;  // the key of the hash that orders names; none: sorted
   std::vector<ino_t> known_streams;  // the pipes and sockets that stat() has shown, in that order
   std::optional<Network> network;

@@ -180,6 +180,10 @@ Outcome answer_stat(Call& call, const Place& place, uint64_t address) {
     status.st_uid = own->user.value_or(call.process.user);
     status.st_gid = own->group.value_or(
         call.machine.has(quirk::files_of_root_group) ? 0 : call.process.user_group);
+  } else if (call.machine.is_lone_command && !call.machine.has(quirk::sorted_folders) &&
+             is_in_project_view(call.machine, place.path)) {
+    status.st_uid = call.process.user;  // Git refuses another user's repository
+    status.st_gid = call.process.user_group;
   }
   // A server never ends, so its last lines would stay in C's buffer. isatty() remains false.
   if (S_ISFIFO(status.st_mode) && call.machine.network && !call.machine.has(quirk::raw_logs) &&

@@ -11,8 +11,7 @@ namespace ordain::runner {
 namespace {
 
 bool obeys_modes(const Call& call) {
-  return (call.process.user != 0 || call.machine.is_unprivileged) &&
-         !call.machine.has(quirk::sorted_folders);
+  return call.process.user != 0 && !call.machine.has(quirk::sorted_folders);
 }
 
 }  // namespace
