@@ -338,6 +338,11 @@ class RecoveryPolicy final : public ordain::detail::ProgramPolicy {
   std::optional<Duration> grant_grace(const PolicyContext& run) override;
   void last_check(const PolicyContext& run) override {
     if (is_on_ && !run.phases.is_liveness_cancelled()) judge_recovery(run);
+    Report& report = run.monitor.report();
+    if (report.violations().empty() && report.undecided().empty() && run.result.undecided.empty()) {
+      if (const std::string why = missing_check_of_servers(run.world); !why.empty())
+        report.undecided("", why);
+    }
     ProgramPolicy::last_check(run);
   }
   std::optional<Violation> violation_of_rerun() const override { return reruns_.sanitizer_report; }
@@ -423,10 +428,6 @@ void RecoveryPolicy::judge_interference(const PolicyContext& run) const {
 // Follows the other properties' last checks, because a wrong result is the better evidence.
 void RecoveryPolicy::judge_recovery(const PolicyContext& run) {
   Report& report = run.monitor.report();
-  if (const std::string why = missing_check_of_servers(run.world);
-      !why.empty() && report.violations().empty()) {
-    report.undecided("", why);
-  }
   if (const auto judges = judges_of_job(run.monitor); !judges.empty()) {
     if (report.violations().size() == 1 && judges.contains(report.violations()[0].property))
       excuse_varying_job(run.world, reruns_, run.result.seed, report);
