@@ -229,7 +229,7 @@ class Builder {
     const bool has_binaries = backdate_binaries(folder(), {}, made_.sources);
     const CommandEnd end = run();
     if (end == CommandEnd::succeeded) return;
-    refuse(has_binaries && end != CommandEnd::killed
+    refuse(has_binaries && end != CommandEnd::killed && !file_.is_typed_command
                ? "to test the project's binaries as they are, remove the line `build:`"
                : "");
   }
