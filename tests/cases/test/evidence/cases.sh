@@ -53,7 +53,9 @@ case_first_run_of_a_pass() { # slow
 case_fix_needs_a_success() {
   fix=("$ORDAIN" replay "$SCENARIOS/regressions/raft_fig8.json" -q --expect-pass
     --set '/mutants=[]')
-  exits 0 "${fix[@]}" --set /duration=60ms
+  sed 's/"duration": "207ms"/"duration": "60ms"/' "${fix[2]}" >short.json
+  grep -q '"duration": "60ms"' short.json
+  exits 0 "$ORDAIN" replay short.json "${fix[@]:3}"
   exits 4 "${fix[@]}" --set '/config/election_timeout=["900s","901s"]'
   says 'no operation succeeded in any schedule'
 }

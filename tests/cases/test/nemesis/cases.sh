@@ -81,5 +81,5 @@ case_listed_words() {
   grep -q '^link .*--faults link, corrupt' rows
   ! grep nemesis rows || fail 'the list has two vocabularies'
   exits 0 "$ORDAIN" list faults --format json
-  grep -q '"kill": *"protocols and --bin"' stdout
+  grep -q '"nemesis": *\[ *"kill", *"process-kill"' stdout
 }
