@@ -8,7 +8,7 @@
 #include <sys/time.h>
 #include <sys/uio.h>
 
-#include "probe.h"
+#include "probe.inc"
 
 static int make(const char* name, const char* text) {
   const int file = open(name, O_RDWR | O_CREAT | O_TRUNC, 0644);

@@ -4,8 +4,8 @@
 #include <sys/resource.h>
 #include <sys/socket.h>
 
-#include "common.h"
-#include "probe.h"
+#include "common.inc"
+#include "probe.inc"
 
 PROBE(exit_statuses) {
   SHOW(status_of(CHILD(_exit(259))));

@@ -4,8 +4,8 @@
 #include <sys/mman.h>
 #include <sys/signalfd.h>
 
-#include "common.h"
-#include "probe.h"
+#include "common.inc"
+#include "probe.inc"
 
 static int is_pending(int number) {
   sigset_t set;

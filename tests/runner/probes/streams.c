@@ -5,8 +5,8 @@
 #include <sys/ioctl.h>
 #include <sys/socket.h>
 
-#include "common.h"
-#include "probe.h"
+#include "common.inc"
+#include "probe.inc"
 
 static char bytes[1 << 18];
 

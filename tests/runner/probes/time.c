@@ -3,8 +3,8 @@
 #include <sys/mman.h>
 #include <sys/timerfd.h>
 
-#include "common.h"
-#include "probe.h"
+#include "common.inc"
+#include "probe.inc"
 
 static long after_readings(int count) {
   while (--count > 0) now(CLOCK_MONOTONIC);

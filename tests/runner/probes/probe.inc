@@ -2,7 +2,6 @@
 //
 // Each probe runs in a process, a session and an empty folder of its own. It must print the same on
 // every Linux, for every user, and however slow the machine is. Arguments select probes by name.
-#pragma once
 
 #include <errno.h>
 #include <fcntl.h>

@@ -1,5 +1,4 @@
 // Signals, pipes and time for the probes of processes.
-#pragma once
 
 #include <poll.h>
 #include <pthread.h>
