@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/campaign_header.h"
 #include "sim/explore/campaign/required_coverage.h"
