@@ -41,9 +41,8 @@ ProgramStart Host::prepare(const HostConfig& config, Ctx& ctx) {
       ctx);
   how.rules = config.host.rules;
   // A batch job's result is compared between seeds, so they must not reorder its inputs.
-  if (layout_->has_job && !layout_->is_lone_command) how.environment = {"ORDAIN_FILES=sorted"};
-  if (layout_->is_lone_command && config.unprivileged)
-    how.environment = {"ORDAIN_FILES=unprivileged"};
+  how.sorts_folders = layout_->has_job && !layout_->is_lone_command;
+  how.is_unprivileged = layout_->is_lone_command && config.unprivileged;
   ProgramNetwork network{config.hosts[ctx.self().value], config.hosts, layout_->has_procfile_rules,
                          ctx.program_machine().loopback_ports};
   if (!how.rules.has(quirk::roles_have_no_address)) {

@@ -155,6 +155,8 @@ struct ProgramStart {
   StalePages stale_pages{};
   ProgramLimits limits{};  // a cluster's launcher uses those of the node's role instead
   ThreadDelays delays = ThreadDelays::usual;
+  bool sorts_folders = false;    // otherwise the seed orders their entries
+  bool is_unprivileged = false;  // it starts as a user other than root
 };
 
 // What selects the programs of a run. It holds no value that may be a secret.

@@ -8,7 +8,6 @@
 #include <csignal>
 
 #include "sim/base/quirks/runner.h"
-#include "sim/base/strings.h"
 #include "tools/programs/runner/processes/guests.h"
 #include "tools/programs/runner/processes/spawn.h"
 #include "tools/programs/runner/supervision/user_scope.h"
@@ -65,10 +64,8 @@ Machine::Machine(const Command& command, const ProgramStart& start, const Limits
   allows_child_crashes =
       has(quirk::child_crashes_allowed) ||
       std::count(variables.begin(), variables.end(), "ORDAIN_CHILD_CRASHES=allow") > 0;
-  if (user_name.empty() && is_listed("ORDAIN_FILES=unprivileged", start.environment))
-    user_name = "node";  // as in the variable USER
-  if (!has(quirk::sorted_folders) && !is_listed("ORDAIN_FILES=sorted", start.environment))
-    folder_order = start.seed;
+  if (user_name.empty() && start.is_unprivileged) user_name = "node";  // as in the variable USER
+  if (!has(quirk::sorted_folders) && !start.sorts_folders) folder_order = start.seed;
   const UserScope as_user(isolation.user);
   for (const std::string& text : command.arguments) host_tmp.show_paths_in(text);
   for (const std::string& text : command.environment) host_tmp.show_paths_in(text);

@@ -76,7 +76,6 @@ std::vector<std::string> environment_for(const Command& command, const Machine& 
     const auto [name, value] = NameAndValue(setting);
     values[name] = value.value_or("");
   }
-  values.erase("ORDAIN_FILES");  // it is for the runner, and would move the program's stack
   std::vector<std::string> settings;
   settings.reserve(values.size());
   for (const auto& [name, value] : values) settings.push_back(name + "=" + value);
