@@ -96,7 +96,7 @@ inline constexpr Quirk leak_checker_fails = ended_by("0.14");
 // A lone command's stat() does not show all the modes and times that the command has set.
 inline constexpr Quirk inexact_file_status = ended_by("0.14");
 // Folders are listed in sorted order, modes refuse nothing, the host's files show their real
-// inodes, and a working directory is only a path.
+// inodes, make sees one date for the whole project, and a working directory is only a path.
 inline constexpr Quirk sorted_folders = ended_by("0.15");
 // SIGSTOP ends a lone command, although another process may continue it.
 inline constexpr Quirk stopped_command_fails = ended_by("0.14");

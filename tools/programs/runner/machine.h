@@ -229,6 +229,7 @@ struct Process {
   SignalSet unclaimed = 0;            // pending in one thread, but for whichever accepts them first
   int64_t cpu_time = 0;               // virtual
   std::array<Timer, 2> cpu_timers{};  // ITIMER_VIRTUAL and ITIMER_PROF, with deadlines in CPU time
+  bool compares_dates = false;        // it is make or the like; see date_for_make()
   bool traces_socket_names = false;
   bool traces_advice = false, traces_status_flags = false;
   // By descriptor: the entries that getdents is returning; and directories that also show the

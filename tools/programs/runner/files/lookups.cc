@@ -35,6 +35,12 @@ timespec as_file_time(int64_t time) {
   return {(time - fraction) / kSecond, fraction};
 }
 
+// If the project's files all had one date, make would test an outdated binary after an edit. It
+// gets their real order, at a quarter of their times, so that they precede all that the run writes.
+timespec date_for_make(const timespec& real) {
+  return as_file_time(real.tv_sec * (kSecond / 4) + real.tv_nsec / 4);
+}
+
 // Programs compare inodes to learn whether two files are one, so each file needs its own. The
 // project shares the device of the node's folder, or `find -xdev` would omit it.
 void hide_real_inode(Machine& machine, const Place& place, struct stat& status) {
@@ -174,6 +180,8 @@ std::vector<DirectoryEntry> list_directory(Call& call, int number) {
 Outcome answer_stat(Call& call, const Place& place, uint64_t address) {
   if (const int error = place.error_if_missing()) return call.answer(-error);
   struct stat status = visible_status(call.machine, place);
+  if (call.process.compares_dates && place.is_on_host())
+    status.st_mtim = date_for_make(place.status.st_mtim);
   note_query(call, place.inner);
   if (const Folder::Inode* own = call.machine.folder.find(place.status);
       own != nullptr && place.area == Place::Area::own) {

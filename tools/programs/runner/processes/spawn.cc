@@ -18,6 +18,7 @@
 #include <cstring>
 
 #include "sim/base/quirks/runner.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/core/node_error.h"
 #include "tools/programs/runner/code/breakpoints.h"
@@ -296,6 +297,8 @@ void prepare_image(Machine& machine, Thread& thread) {
   processor::prepare_thread(tracee);
   const std::string executable = link_target(proc_entry(process.real, "exe"));
   if (!machine.folder.inner_path(executable)) note_opened_outside(executable);
+  process.compares_dates = machine.is_lone_command && !machine.has(quirk::sorted_folders) &&
+                           is_listed(after_last_slash(executable), {"make", "gmake", "ninja"});
   note_new_image(process);
   end_sanitizer_output(machine, process);
   process.sanitizers.clear();
