@@ -118,7 +118,7 @@ class Verdicts(Project):
         self.assertIn(f"With seed {bytes_of_seeds.index(failing[0]) + 1}, the command exited with "
                       "status 3", report)
         self.assertIn(f"\n  the byte is {failing[0]}\n", report)
-        self.assertNotRegex(report, "no flaky test|server|client|workload|cluster")
+        self.assertNotRegex(report, "in the same way|server|client|workload|cluster")
         self.write("Procfile", "job: ./flaky 100\n")
         self.assertEqual(self.ordain("test --runs 10 -j 1 --cluster .", 1).split("\noutput")[0],
                          report.split("\noutput")[0])
@@ -140,10 +140,10 @@ class Verdicts(Project):
         self.write("ask", "#!/usr/bin/python3 -IS\nimport socket\nsocket.socket().connect_ex("
                    "('localhost', 5432))\nsocket.gethostbyname('db.invalid')\n")
         self.assertRegex(flat(self.ordain("test --runs 2 -j 1 -- ./ask", 1)),
-                         r"2 of 2 runs failed \(100%\) .* no flaky test.*"
+                         r"2 of 2 runs failed \(100%\) .* in the same way.*"
                          "refused db.invalid, localhost:5432")
         self.assertRegex(flat(self.ordain("test --runs 2 -j 1 -- unshare -U true", 1)),
-                         "no flaky test.*refused.* unshare")
+                         "in the same way.*refused.* unshare")
 
     def test_only_the_exit_status_decides(self):
         self.ordain("test --runs 2 -j 1 -- sh -c 'date +%N; echo FAIL; date +%N >out'")
@@ -257,7 +257,7 @@ class Output(Project):
         self.assertTrue(any(text.count("not ok") == 3 for text in singles.values()))
         report = self.ordain("test --runs 12 -j 1 -- ./suite", 1)
         self.assertIn("12 of 12 runs failed", report)
-        self.assertNotIn("no flaky test", report)
+        self.assertNotIn("in the same way", report)
         for test in "always", "left", "right":
             seeds = [seed for seed in singles if re.search(f"not ok . - {test}", singles[seed])]
             runs, seed = re.search(rf" {test}: (\d+) runs, seed (\d+)\n", report).groups()
@@ -273,9 +273,9 @@ class Output(Project):
 
     def test_each_ending_of_unreadable_output_keeps_a_run(self):
         self.write("suite", UNREADABLE)
-        self.assertIn("no flaky test", flat(self.ordain("test --runs 3 -j 1 -- ./suite 1", 1)))
+        self.assertIn("in the same way", flat(self.ordain("test --runs 3 -j 1 -- ./suite 1", 1)))
         report = self.ordain("test --runs 8 -j 2 -- ./suite 2", 1)
-        self.assertNotIn("no flaky test", flat(report))
+        self.assertNotIn("in the same way", flat(report))
         paths = re.findall("(?m)^output +(.*)", report)
         logs = [(self.folder / path).read_text() for path in paths]
         self.assertCountEqual(re.findall(r"(\w) went wrong", "".join(logs)), "qr")

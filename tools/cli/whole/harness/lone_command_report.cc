@@ -312,9 +312,10 @@ std::string LoneCommandReport::of_campaign(const FuzzReport& report, const std::
   if (fails_always(outcome) &&
       std::all_of(outcome.failures.begin(), outcome.failures.end(), is_in_all_runs)) {
     out += wrapped(palette_,
-                   std::string("Every run failed, so this is no flaky test. Check that the command "
-                               "passes ") +
-                       (faults.empty() ? "outside Ordain." : "without --faults."));
+                   std::string("Every run failed in the same way. ") +
+                       (faults.empty() ? "If the command can pass outside Ordain, try --date now, "
+                                         "and pass on its variables with --env."
+                                       : "Check that the command passes without --faults."));
   }
   const std::vector<const SavedFailure*> failures = primary_failures(report);
   std::set<std::string> shown;
