@@ -91,6 +91,17 @@ class Inodes(Project):
         self.assertNotEqual(*lines[:2])
 
 
+class Dates(Project):
+    def test_make_remakes_just_the_outdated_files(self):
+        self.write("Makefile", "check: made\n\tsh made\nmade: source\n\tcp source made\n")
+        self.write("made", "true")
+        self.write("source", "false")
+        for newer, status in ("source", 1), ("made", 0):
+            for name in "made", "source":
+                os.utime(self.folder / name, ns=(0, 17 * 10**17 + (name == newer) * 10**6))
+            self.ordain("test -- make check", status)
+
+
 class Modes(Project):
     def as_user(self, *words, **options):
         """Runs a program as a user other than root, who need not be able to reach its folder."""
