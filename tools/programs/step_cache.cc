@@ -34,7 +34,7 @@ bool is_same_input(const ProgramInput& a, const ProgramInput& b) {
 bool is_same_start(const ProgramStart& a, const ProgramStart& b) {
   const auto& [seed, wall_offset, files, cold, network, disk, node, environment, rules, sync_blocks,
                crash_points, uptime, kernel, disk_errors, has_unwritten_pages, variant, stalls,
-               stale_pages, limits, delays] = a;
+               stale_pages, limits, delays, sorts_folders, is_unprivileged] = a;
   const auto hosts = [](const std::shared_ptr<const ProgramNetwork>& place) {
     std::vector<std::pair<std::string, uint32_t>> out;
     if (!place) return out;
@@ -47,7 +47,8 @@ bool is_same_start(const ProgramStart& a, const ProgramStart& b) {
          uptime == b.uptime && environment == b.environment && files == b.files &&
          variant == b.variant && stale_pages == b.stale_pages && stalls == b.stalls &&
          disk_errors == b.disk_errors && has_unwritten_pages == b.has_unwritten_pages &&
-         limits == b.limits && delays == b.delays && hosts(network) == hosts(b.network) &&
+         limits == b.limits && delays == b.delays && sorts_folders == b.sorts_folders &&
+         is_unprivileged == b.is_unprivileged && hosts(network) == hosts(b.network) &&
          (!network || network->loopback_ports == b.network->loopback_ports) &&
          (kernel && b.kernel ? hash_of(*kernel) == hash_of(*b.kernel) : kernel == b.kernel) &&
          (disk && b.disk ? *disk == *b.disk : disk == b.disk);
