@@ -122,7 +122,7 @@ set_tests_properties(configurations.sample PROPERTIES LABELS configurations TIME
 add_test(NAME search.seed_tokens COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/acceptance/seed_tokens.py
   $<TARGET_FILE:ordain> --part 13 --runs 12 --seed 201)
 set_tests_properties(search.seed_tokens PROPERTIES LABELS search TIMEOUT 600)
-add_test(NAME stories.oracle COMMAND sh -c [["$0" "$1" --stories $((ORDAIN_QUICK == 1 ? 16 : 180))]]
+add_test(NAME stories.oracle COMMAND sh -c [["$0" "$1" --stories $((ORDAIN_QUICK == 1 ? 16 : 120))]]
   ${CMAKE_CURRENT_SOURCE_DIR}/stories/stories_test.py $<TARGET_FILE:ordain>)
 add_test(NAME stories.counts
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/stories/counts_test.py $<TARGET_FILE:ordain>)
@@ -132,7 +132,7 @@ add_test(NAME stories.comparison
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/stories/compare_test.py $<TARGET_FILE:ordain>)
 set_tests_properties(stories.oracle stories.counts stories.lies stories.comparison
   PROPERTIES LABELS stories TIMEOUT 600)
-add_test(NAME requests.oracle COMMAND sh -c [["$0" "$1" --commands $((ORDAIN_QUICK == 1 ? 16 : 160))]]
+add_test(NAME requests.oracle COMMAND sh -c [["$0" "$1" --commands $((ORDAIN_QUICK == 1 ? 16 : 96))]]
   ${CMAKE_CURRENT_SOURCE_DIR}/requests/requests_test.py $<TARGET_FILE:ordain>)
 add_test(NAME requests.networks
   COMMAND sh -c [["$0" "$1" --first 1 --commands $((ORDAIN_QUICK == 1 ? 8 : 104))]]

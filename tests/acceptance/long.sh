@@ -4,3 +4,5 @@
 . "$(dirname "${BASH_SOURCE[0]}")/lines.sh"
 
 line 'the tests of tests/long.txt' ./dev test long
+line 'the long tests of commands' \
+  env ORDAIN_THOROUGH=1 ./dev test servers -R '^servers\.(command|differences)$'

@@ -14,6 +14,7 @@ import running
 
 ORDAIN = str(Path(sys.argv.pop(1)).resolve())
 PATH = "/usr/bin:/bin"
+long_test = unittest.skipUnless("ORDAIN_THOROUGH" in os.environ, "`./dev accept long` runs it")
 OLD_JOB = Path(__file__).resolve().parents[1] / "released/0.12/quirks/lone_job_is_batch_job"
 QUIRKS_OF_0_13 = Path(__file__).resolve().parents[1] / "released/0.13/quirks"
 # Takes two seconds, prints a random byte, and fails if that is below its argument.
@@ -283,25 +284,26 @@ class Output(Project):
                               re.findall("(?m)^reproduce +(.*)", report), strict=True):
             self.assertIn(word, self.ordain(line))
 
-    if os.environ.get("ORDAIN_THOROUGH") == "1":  # each takes several CPU seconds
-        def test_endings_beyond_the_limit_keep_their_seeds(self):
-            self.write("suite", UNREADABLE)
-            line = "test --runs 48 -j 1 --format json -- ./suite 256"
-            result = json.loads(self.ordain(line, 1))
-            self.assertEqual(len(result["failures"]), 11)
-            seeds = [seed for each in result["failures"] for seed in each["seeds"]]
-            self.assertLess(len(seeds), 20)  # no run stands for the endings counted as one
-            self.assertCountEqual(seeds + result["scenarios"][0]["unsaved_seeds"],
-                                  map(str, range(1, 49)))
+    @long_test
+    def test_endings_beyond_the_limit_keep_their_seeds(self):
+        self.write("suite", UNREADABLE)
+        line = "test --runs 48 -j 1 --format json -- ./suite 256"
+        result = json.loads(self.ordain(line, 1))
+        self.assertEqual(len(result["failures"]), 11)
+        seeds = [seed for each in result["failures"] for seed in each["seeds"]]
+        self.assertLess(len(seeds), 20)  # no run stands for the endings counted as one
+        self.assertCountEqual(seeds + result["scenarios"][0]["unsaved_seeds"],
+                              map(str, range(1, 49)))
 
-        def test_shrinking_turns_no_failure_into_another_ending(self):
-            self.write("race", "#!/bin/sh\n(echo 1 >done) &\nsleep 0.01\n"
-                       "[ -s done ] || echo too late\necho known\nexit 1\n")
-            line = "test -j 1 --faults stall --format json --runs {} --seed {} -- ./race"
-            found = json.loads(self.ordain(line.format("60 --no-shrink", 1), 1))["failures"]
-            seed = next(each["seed"] for each in found if "too late" in each["reason"])
-            first = json.loads(self.ordain(line.format(4, seed), 1))["failures"][0]
-            self.assertIn("too late", self.ordain(first["again"]))
+    @long_test
+    def test_shrinking_turns_no_failure_into_another_ending(self):
+        self.write("race", "#!/bin/sh\n(echo 1 >done) &\nsleep 0.01\n"
+                   "[ -s done ] || echo too late\necho known\nexit 1\n")
+        line = "test -j 1 --faults stall --format json --runs {} --seed {} -- ./race"
+        found = json.loads(self.ordain(line.format("60 --no-shrink", 1), 1))["failures"]
+        seed = next(each["seed"] for each in found if "too late" in each["reason"])
+        first = json.loads(self.ordain(line.format(4, seed), 1))["failures"][0]
+        self.assertIn("too late", self.ordain(first["again"]))
 
     def test_a_repro_of_0_13_keeps_its_fingerprint(self):
         shutil.copytree(QUIRKS_OF_0_13 / "failing_tests_unread", self.folder, dirs_exist_ok=True)
@@ -353,6 +355,7 @@ class BusyTime(Project):
         self.assertIn("but passed when", flat(self.ordain("replay ../saved.json --cluster .")))
         self.assertIn("2 of 2 runs undecided", self.run_busy("10000 0.05 0", "--runs 2", 4))
 
+    @long_test
     def test_the_advice_frees_more_calls_than_a_step_may_have_by_default(self):
         report = self.ordain(
             "test --runs 1 --time-limit 9s --env OWN -- 'A=b c' ./busy 210000 0.05 0", 4)
@@ -375,6 +378,7 @@ class BusyTime(Project):
                          "the command exited with status 1 after .* It printed nothing")
         self.assertIn("the digest is the same", flat(self.ordain(row(report, "reproduce"))))
 
+    @long_test
     def test_failures_that_stand_are_told_apart_by_their_tests(self):
         self.write("busy", BUSY.replace(
             "sys.exit(byte < least)", 'sys.exit("not ok 1 - " + ("low", "high")[byte >= least])'))
@@ -383,6 +387,7 @@ class BusyTime(Project):
         for test in "low", "high":
             self.assertRegex(report, test + r": \d runs?, seed")
 
+    @long_test
     def test_a_failure_stands_if_the_rerun_is_charged_too(self):
         report = self.run_busy("1e18 0.05 0", "", 1)
         self.assertNotIn("rerun", report)
@@ -560,6 +565,7 @@ class GoTests(Project):
         self.assertIn("REPRODUCED", report)
         self.assertNotIn("TestB", report)
 
+    @long_test
     def test_a_pattern_reaches_the_whole_module(self):
         self.write("../kv/kv_test.go", 'package kv\nimport ("os"; "runtime"; "testing"; "lab")\n'
                    'func TestKv(t *testing.T) { _, path, _, _ := runtime.Caller(0)\n'
@@ -592,6 +598,7 @@ class GoTests(Project):
             self.ordain(f"test -- {words} -run Election")
             self.assertEqual((self.folder / "../go.mod").read_text(), "module lab\n")
 
+    @long_test
     def test_only_a_changed_build_is_traced(self):
         log = self.home / "tracers"
         counters = self.home / "go/telemetry/local/counters"  # which newer versions of Go update
@@ -629,6 +636,7 @@ class GoTests(Project):
             self.assertIn("the digest is the same", flat(self.ordain(replay)))
         self.ordain(line)
 
+    @long_test
     def test_a_package_may_hide_its_list_of_tests(self):
         self.folder = self.folder.parent
         for start in 'os.Stdout.WriteString("set up...")', "os.Stdout, _ = os.Create(os.DevNull)":

@@ -9,7 +9,7 @@ import time
 import unittest
 from pathlib import Path
 
-from command_test import Project, flat, row
+from command_test import Project, flat, long_test, row
 
 QUIRKS = Path(__file__).resolve().parents[1] / "released/0.13/quirks"
 # Like pytest, it does other work if its cache or the cache's folder exists.
@@ -127,6 +127,7 @@ class Delays(Compiled):
         self.assertRegex(self.ordain("test --runs 12 -j 1 -- ./main 0 20 2", 1),
                          r"FAILED: \d+ of 12 runs failed \([\d.]+%\)\n")
 
+    @long_test
     def test_a_race_or_a_hang_after_many_delays_stays_a_failure(self):
         self.write("race.c", RACE)
         subprocess.check_call(["gcc", "-pthread", "race.c", "-o", "race"], cwd=self.folder)
@@ -143,6 +144,7 @@ class Delays(Compiled):
         failed, undecided = re.match(r"FAILED: (\d+) .*\)(?:; (\d+) undec)?", report).groups(0)
         self.assertGreater(int(failed), 3 * int(undecided))
 
+    @long_test
     def test_a_rare_failure_after_many_delays_stays_a_failure(self):
         report = self.ordain("test --runs 60 -j 1 -- ./main 0 400 9000 race", 1)
         failed, undecided = re.match(r"FAILED: (\d+) .*\)(?:; (\d+) undecided)?", report).groups(0)
@@ -180,6 +182,7 @@ class LockConvoys(Project):
         old, new = (row(self.ordain(line.format(rules)), "seed 1") for rules in ("0.13", "0.14"))
         self.assertEqual(old, new)
 
+    @long_test
     def test_an_endless_convoy_still_uses_up_its_free_work(self):
         self.write("Procfile", "job: /usr/bin/python3 convoy.py 2 999999999 0\n")
         self.write("cluster.json", '{"procfile": "Procfile", "limits": {"busy_seconds": 1}}')
