@@ -19,7 +19,11 @@ TESTS = {
                      "--bin", EXAMPLES / "maelstrom/python/durable_counter.py"],
     "Python server": ["--runs", 2, "--cluster", "cluster.json", "--var", "mode=correct"],
     "etcd": ["--cluster", EXAMPLES / "etcd/cluster.json"],
+    "Python command": ["--runs", 20, "--", "python3", "-c", "import asyncio, json, unittest"],
+    "shell command": ["--runs", 20, "--", "sh", "-c", "for i in 1 2 3; do ls -l | date; done"],
 }
+# That server does not survive a power loss, and a command cannot be restarted.
+FAULTS = {"Python server": ["process-kill"], "Python command": [], "shell command": []}
 
 
 def cpu_seconds(ordain, nemesis, flags, folder):
@@ -38,11 +42,11 @@ def main():
         for name in ("set_node", "set_cluster"):
             subprocess.run(["cc", "-w", name + ".c", "-o", name], cwd=folder, check=True)
         for name in options.only or TESTS:
-            for nemesis in ("none", "power-loss"):
+            for nemesis in ["none", *FAULTS.get(name, ["power-loss"])]:
                 old, new = running.paired(
                     lambda build: cpu_seconds(build, nemesis, TESTS[name], folder),
                     options.builds, options.repeats, min)
-                print(f"{name:14} {nemesis:10} {old:6.2f} s {new:6.2f} s {new / old:5.2f} times",
+                print(f"{name:14} {nemesis:12} {old:6.2f} s {new:6.2f} s {new / old:5.2f} times",
                       flush=True)
 
 
