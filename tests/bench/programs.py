@@ -22,7 +22,7 @@ TESTS = {
     "Python command": ["--runs", 20, "--", "python3", "-c", "import asyncio, json, unittest"],
     "shell command": ["--runs", 20, "--", "sh", "-c", "for i in 1 2 3; do ls -l | date; done"],
 }
-# That server does not survive a power loss, and a command cannot be restarted.
+# The Python server does not survive a power loss, and a command cannot be restarted.
 FAULTS = {"Python server": ["process-kill"], "Python command": [], "shell command": []}
 
 
