@@ -5,11 +5,6 @@
 namespace ordain {
 
 Action::Action() = default;
-Action::Action(std::in_place_t, detail::LaterFaults later)
-    : kind_(faults::Restart{{TargetKind::nodes, {}}}), later_(std::move(later)) {}
-Action::Action(faults::Maintenance maintenance) : Action(std::in_place, std::move(maintenance)) {}
-Action::Action(faults::Stall stall) : Action(std::in_place, std::move(stall)) {}
-Action::Action(faults::Byzantine byzantine) : Action(std::in_place, std::move(byzantine)) {}
 Action::Action(const Action&) = default;
 Action::Action(Action&&) noexcept = default;
 Action& Action::operator=(const Action&) = default;
@@ -31,7 +26,7 @@ Target* Action::target() {
     if constexpr (requires { kind.target; }) return &kind.target;
     return nullptr;
   };
-  return later_ ? std::visit(of, *later_) : std::visit(of, kind_);
+  return std::visit(of, kind_);
 }
 
 Target* Action::other() {
@@ -39,13 +34,7 @@ Target* Action::other() {
     if constexpr (requires { kind.other; }) return &kind.other;
     return nullptr;
   };
-  return later_ ? std::visit(of, *later_) : std::visit(of, kind_);
-}
-
-std::vector<ActionText> action_texts() {
-  std::vector<ActionText> out;
-  boost::mp11::mp_for_each<faults::Any>([&](const auto& kind) { out.push_back(kind.kText); });
-  return out;
+  return std::visit(of, kind_);
 }
 
 }  // namespace ordain

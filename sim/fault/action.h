@@ -183,30 +183,26 @@ struct Link {
   bool lasts() const { return true; }
 };
 
-using Any = std::variant<Crash, Restart, Pause, Resume, Slow, Wipe, Disk, Clock, Partition, Heal,
-                         Hold, Release, Link, Kill>;
-
-// An administrator's work on real servers (maintenance.h). It is not part of Any, because a new
-// alternative would break every exhaustive visitor.
+// An administrator's work on real servers (maintenance.h).
 struct Maintenance {
   MaintenanceKind kind = MaintenanceKind::terminate;
   Target target{};
   std::string name{};  // of a version or an admin task
 };
 
-// Parks one thread of a program. It is not part of Any either.
+// Parks one thread of a program.
 struct Stall {
   Target target{};
   StallSite site{};  // empty: threads stall at sampled sites until the faults end
   uint32_t nth = 1;
 };
 
-// Lets the seed switch a program's threads until the faults end. It is not part of Any either.
+// Lets the seed switch a program's threads until the faults end.
 struct Switch {
   Target target{};
 };
 
-// Makes servers faulty for the rest of the run. It is not part of Any either.
+// Makes servers faulty for the rest of the run.
 struct Byzantine {
   enum class Behaviour : uint8_t { equivocate, omit, lie, replay };
   BOOST_DESCRIBE_NESTED_ENUM(Behaviour, equivocate, omit, lie, replay)
@@ -222,29 +218,18 @@ struct Byzantine {
   std::vector<std::vector<NodeId>> twins{};
 };
 
-}  // namespace faults
+using Any = std::variant<Crash, Restart, Pause, Resume, Slow, Wipe, Disk, Clock, Partition, Heal,
+                         Hold, Release, Link, Kill, Maintenance, Stall, Byzantine, Switch>;
 
-namespace detail {
-// The structs that are not part of faults::Any.
-using LaterFaults = std::optional<
-    std::variant<faults::Maintenance, faults::Stall, faults::Byzantine, faults::Switch>>;
-template <class Kind>
-inline constexpr bool kIsLaterFault =
-    boost::mp11::mp_contains<LaterFaults::value_type, Kind>::value;
-struct StoredFault;  // fault_table.h
-}  // namespace detail
+}  // namespace faults
 
 // One of those kinds, and what can be asked of any.
 class Action {
  public:
   Action();  // everybody crashes
-  template <class Kind, class = decltype(Kind::kText)>
-  Action(Kind kind) : kind_(std::move(kind)) {}
-  template <class Kind, std::enable_if_t<detail::kIsLaterFault<Kind>, int> = 0>
-  Action(Kind kind) : Action(std::in_place, std::move(kind)) {}
-  Action(faults::Maintenance maintenance);
-  Action(faults::Stall stall);
-  Action(faults::Byzantine byzantine);
+  template <class Kind>
+  requires boost::mp11::mp_contains<faults::Any, Kind>::value Action(Kind kind)
+      : kind_(std::move(kind)) {}
   // Not inline: each is a case for every kind.
   Action(const Action&);
   Action(Action&&) noexcept;
@@ -267,30 +252,15 @@ class Action {
   }
   template <class Kind>
   Kind* as() {
-    if constexpr (detail::kIsLaterFault<Kind>) {
-      return later_ ? std::get_if<Kind>(&*later_) : nullptr;
-    } else {
-      if constexpr (std::is_same_v<Kind, faults::Crash>) {
-        if (auto* kill = std::get_if<faults::Kill>(&kind_)) return kill;
-      }
-      return later_ ? nullptr : std::get_if<Kind>(&kind_);
+    if constexpr (std::is_same_v<Kind, faults::Crash>) {
+      if (auto* kill = std::get_if<faults::Kill>(&kind_)) return kill;
     }
+    return std::get_if<Kind>(&kind_);
   }
-  // For the kinds that are not part of Any, this is a Restart of no node.
   const faults::Any& kind() const { return kind_; }
-  const faults::Maintenance* maintenance() const { return as<faults::Maintenance>(); }
-  const faults::Stall* stall() const { return as<faults::Stall>(); }
-  const faults::Byzantine* byzantine() const { return as<faults::Byzantine>(); }
 
  private:
-  friend struct detail::StoredFault;
-  Action(std::in_place_t, detail::LaterFaults later);
-
   faults::Any kind_;
-  detail::LaterFaults later_;
 };
-
-// Of all kinds.
-std::vector<ActionText> action_texts();
 
 }  // namespace ordain

@@ -300,8 +300,7 @@ struct KindOfStruct {
 // The first fault of each kind is its plainest.
 std::vector<Action> blanks_of_all_structs() {
   std::vector<Action> out;
-  using Structs = boost::mp11::mp_append<faults::Any, detail::LaterFaults::value_type>;
-  boost::mp11::mp_for_each<Structs>([&](const auto& blank) { out.emplace_back(blank); });
+  boost::mp11::mp_for_each<faults::Any>([&](const auto& blank) { out.emplace_back(blank); });
   boost::mp11::mp_for_each<boost::describe::describe_enumerators<MaintenanceKind>>(
       [&](auto work) { out.emplace_back(faults::Maintenance{work.value}); });
   for (const FaultRow& row : kRows) {
@@ -332,7 +331,7 @@ Action blank_fault(FaultKind kind) {
   static const std::vector<Action> blanks = fault_kinds::blanks_of_all_structs();
   const auto found = std::find_if(blanks.begin(), blanks.end(),
                                   [&](const Action& blank) { return kind_of(blank) == kind; });
-  SIM_ASSERT(found != blanks.end());  // its struct must be among the LaterFaults
+  SIM_ASSERT(found != blanks.end());  // its struct must be in faults::Any
   return *found;
 }
 

@@ -114,14 +114,9 @@ Action blank_fault(FaultKind kind);
 // Returns the words that follow the node's name, such as " is down", or "" if the fault affects it.
 std::string_view unmet_need(const Action& fault, const NodeCondition& node);
 
-struct detail::StoredFault {
-  static const LaterFaults& later(const Action& fault) { return fault.later_; }
-};
-
 // Calls `visit` with the fault's struct. That of the kinds from `drop` to `lie` is MessageFault.
 template <class Visit>
 decltype(auto) visit_fault(const Action& fault, Visit&& visit) {
-  if (const auto& later = detail::StoredFault::later(fault)) return std::visit(visit, *later);
   const auto* link = fault.as<faults::Link>();
   if (link != nullptr && link->messages) return visit(*link->messages);
   return std::visit(visit, fault.kind());

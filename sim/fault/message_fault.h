@@ -30,7 +30,7 @@ class ChosenLie;  // chosen_lie.h
 // The detail of the EventKind::link that reports a single fault. Its `b` is the delay.
 inline constexpr uint8_t kSingleMessageFault = 2;
 
-// A Link or Hold carries this, so that faults::Any keeps its alternatives.
+// A Link or Hold carries this, and has the two ends.
 struct MessageFault {
   MessageEffect effect = MessageEffect::drop;
   MessagePattern pattern{};

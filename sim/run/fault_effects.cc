@@ -36,7 +36,7 @@ std::map<std::string, uint64_t> fault_effects(const RunResult& result) {
   std::map<std::string, uint64_t> out = result.faults;
   std::set<NodeId> byzantine;
   for (const StruckFault& fault : result.struck) {
-    if (fault.action.byzantine()) {
+    if (fault.action.as<faults::Byzantine>()) {
       byzantine.insert(fault.nodes.begin(), fault.nodes.end());
       continue;
     }

@@ -321,7 +321,7 @@ FaultRule read_rule(const At& at, const FaultContext& context, Reading& reading)
   if (!check_support(at, rule.action, context, reading)) return rule;
   check_duration(at, rule, reading);
   check_after_writes(at, rule.trigger, row_of(rule.action).cuts_power(), reading);
-  if (rule.action.stall() != nullptr) complete_stall(at, rule, reading);
+  if (rule.action.as<faults::Stall>() != nullptr) complete_stall(at, rule, reading);
   check_program_keys(at, rule, context, reading);
   if (*chosen == "disk") check_disk_keys({action, &at, "/disk"}, context, reading);
   if (text.unsent_to) read_unsent(at, *text.unsent_to, rule.action, reading);

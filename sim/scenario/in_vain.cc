@@ -90,9 +90,9 @@ std::string idle_reason(const FaultRule& rule, uint32_t id, const Scenario& scen
   if (awaits_single_message(rule.action)) {  // a recurring one may find no traffic of its kind
     return rule.trigger.times == 1 ? std::string(rule.action.text().in_vain) : "";
   }
-  if (const faults::Stall* stall = rule.action.stall())
+  if (const auto* stall = rule.action.as<faults::Stall>())
     return stall->site.empty() ? "" : unreached_stall_text(stall->site);
-  if (const faults::Byzantine* fault = rule.action.byzantine();
+  if (const auto* fault = rule.action.as<faults::Byzantine>();
       fault != nullptr && rule.trigger.kind == TriggerKind::at &&
       fault->amount != faults::Byzantine::Amount::count)
     return kToleranceUsedUp;

@@ -145,7 +145,7 @@ class Accountant {
       if (obstacle.empty()) obstacle = action.text().in_vain;
       return {not_exercised, obstacle.empty() ? "it changed nothing" : obstacle};
     }
-    if (action.byzantine() != nullptr) return of_byzantine(faults);
+    if (action.as<faults::Byzantine>() != nullptr) return of_byzantine(faults);
     if (!story_.is_exact && world_.limited_rules().contains(story_rule(index)))
       return {in_part, R"("max_down" spared some of its targets)"};
     return {};
@@ -162,7 +162,7 @@ class Accountant {
       }
     }
     if (obedient.empty()) return {};
-    const faults::Byzantine& asked = *faults.front()->action.byzantine();
+    const auto& asked = *faults.front()->action.as<faults::Byzantine>();
     const bool needs_lie = !asked.behaviours && asked.twins.empty();
     return {has_deviated ? in_part : not_exercised,
             short_node_list(obedient, world_.groups()) + " never deviated from the protocol" +

@@ -55,7 +55,7 @@ StoryDirector::Obstacle StoryDirector::begin_fault(Firing& firing) {
     return inject(rule, firing);
   Obstacle obstacle = fault.other() == nullptr || isolates(fault) ? choose_targets(fault, firing)
                                                                   : check_ends(fault, firing);
-  if (fault.byzantine() && story_.is_workload) {
+  if (fault.as<faults::Byzantine>() && story_.is_workload) {
     if (!obstacle.text.empty()) return obstacle;
     const std::vector<NodeId>& servers = fault.target()->nodes;
     if (ByzantineFaults::exceeds_tolerance(world_, servers))
@@ -79,7 +79,7 @@ StoryDirector::Obstacle StoryDirector::choose_targets(Action& fault, const Firin
     nodes = world_.groups().whole_hosts(choose(written, firing, 0, is_good));
     if (nodes.empty()) return {"too few servers were left that it could affect"};
   }
-  if (const faults::Byzantine* asked = fault.byzantine();
+  if (const auto* asked = fault.as<faults::Byzantine>();
       nodes.empty() && asked != nullptr && asked->amount != faults::Byzantine::Amount::count)
     return {kToleranceUsedUp, true};
   // A crash point decides who the reporter is.
@@ -150,7 +150,7 @@ StoryDirector::Obstacle StoryDirector::inject(const FaultRule& rule, Firing& fir
   if (firing.id.strike < entry.repeats)
     progress_.settled_at = std::max(progress_.settled_at, struck.time + struck.lasts);
   if (fault.target() == nullptr) return {};
-  if (!story_.is_exact || fault.maintenance()) {
+  if (!story_.is_exact || fault.as<faults::Maintenance>()) {
     note_servers(index, struck.action.target()->nodes);
     return {};
   }

@@ -50,7 +50,7 @@ ByzantineNodes::Deadlines armed_deadlines(const NodeTimers& timers, const Clock&
 
 bool ByzantineFaults::precedes_start(const FaultRule& rule) {
   const Trigger& trigger = rule.trigger;
-  if (rule.action.byzantine() == nullptr || is_observed_rule(rule.id)) return false;
+  if (rule.action.as<faults::Byzantine>() == nullptr || is_observed_rule(rule.id)) return false;
   return trigger.kind == TriggerKind::at && trigger.at == Time{} && trigger.after_high.ns == 0 &&
          is_listed(rule.action.target()->kind, std::array{TargetKind::nodes, TargetKind::any});
 }

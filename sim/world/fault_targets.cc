@@ -92,13 +92,14 @@ bool reaches_a_link(const World& world, const Action& drawn) {
 
 Action with_sampled_targets(const World& world, const Action& action, StrikeId id,
                             NodeId reporter) {
-  if (action.byzantine()) return ByzantineFaults::drawn(world, *action.byzantine(), id, reporter);
+  if (action.as<faults::Byzantine>())
+    return ByzantineFaults::drawn(world, *action.as<faults::Byzantine>(), id, reporter);
   Action out = action;
   if (Target* target = out.target())
     *target = {TargetKind::nodes, nodes_of_target(world, *target, id, reporter)};
   const bool hits_nodes = row_of(out).scope != FaultScope::links;
   if (out.target() && hits_nodes) std::erase(out.target()->nodes, driver_node(world.groups()));
-  if (out.maintenance() && !out.lasts() && out.target()->nodes.empty() &&
+  if (out.as<faults::Maintenance>() && !out.lasts() && out.target()->nodes.empty() &&
       action.target()->kind == TargetKind::any) {
     // An upgrade or a task must not be lost while all of its servers are down.
     out.target()->nodes =

@@ -27,7 +27,8 @@ const char* counted_as(DeviationKind kind) {
 void note_deviator(detail::ActiveFaults& faults, NodeId server) {
   for (uint32_t index = 0; index < faults.all().size(); ++index) {
     StruckFault& fault = faults[index];
-    if (!is_observed_rule(fault.id.rule) || fault.action.byzantine() == nullptr) continue;
+    if (!is_observed_rule(fault.id.rule) || fault.action.as<faults::Byzantine>() == nullptr)
+      continue;
     if (is_listed(server, fault.nodes) && !is_listed(server, fault.deviated))
       fault.deviated.push_back(server);
   }

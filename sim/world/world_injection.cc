@@ -43,7 +43,7 @@ bool World::inject(const FaultRule& rule, StrikeId id, NodeId reporter, bool obe
   if (!message_faults_ && involves_messages(rule)) watch_messages();
   Action fault = drawn(rule.action, id, reporter);
   if (kills_last_client(*this, rule, fault)) return false;
-  if (const faults::Stall* stall = fault.stall()) {
+  if (const auto* stall = fault.as<faults::Stall>()) {
     request_stalls(id, *stall);
     return true;
   }
@@ -110,7 +110,7 @@ bool World::inject_sampled(StrikeId id, Action& fault, std::shared_ptr<const Rea
                                ByzantineFaults::obeys_max_down(*this, nodes);
   if (obeys_max_down && (row.takes_node_down() || is_limited_liar))
     nodes = fault.target()->nodes = within_max_down(nodes, id);
-  if (const faults::Maintenance* work = fault.maintenance(); work != nullptr && nodes.empty()) {
+  if (const auto* work = fault.as<faults::Maintenance>(); work != nullptr && nodes.empty()) {
     queue_order(Payload::make(MaintenanceRequest{0, work->kind, work->name}));
     return true;
   }

@@ -44,7 +44,7 @@ std::pair<std::string, Value> changed_member(const FaultRule& rule, const Value&
     return {"crash_point", point};
   }
   if (const Value* target = text.at_pointer("/stall/target")) {
-    const faults::Stall& stall = *rule.action.stall();
+    const auto& stall = *rule.action.as<faults::Stall>();
     if (is_missed || change.samples_calls || stall.site.empty()) return {"stall", *target};
     Value site = *text.find("stall");
     move_nth(site, stall.nth, change.calls);

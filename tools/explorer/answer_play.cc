@@ -247,7 +247,7 @@ class Writer {
     for (uint32_t i = 0; i < events_.size(); ++i) {
       const EntryRuns* idle = account.entries[first_ + i].find(EntryOutcome::not_exercised);
       const FaultRule* rule = story_.entries[first_ + i].fault.example.get();
-      const bool may_wait = rule == nullptr || rule->action.byzantine() != nullptr;
+      const bool may_wait = rule == nullptr || rule->action.as<faults::Byzantine>() != nullptr;
       if (idle == nullptr || (has_begun(i) && may_wait)) continue;
       const std::string& reason = idle->example.reason;
       out.items.push_back(

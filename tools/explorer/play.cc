@@ -109,7 +109,7 @@ void Play::advance(Time until) {
 void Play::act(const Value& entry) {
   if (!why_stopped().empty()) refuse_play(why_stopped());
   story_.append(timed_entry(entry, now()), [&](const StoryEntry& read) -> std::string {
-    if (others_ && read.fault.example && read.fault.example->action.byzantine())
+    if (others_ && read.fault.example && read.fault.example->action.as<faults::Byzantine>())
       return "a challenge decides which servers are Byzantine";
     return StoryDirector(world()).obstacle(read);
   });

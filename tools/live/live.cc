@@ -11,7 +11,8 @@ namespace {
 void refuse_unsupported_rules(const Scenario& scenario, const std::vector<FaultRule>& rules,
                               const std::string& list) {
   for (size_t i = 0; i < rules.size(); ++i) {
-    if (rules[i].action.byzantine()) continue;  // refuse_byzantine() allows the default swarm's
+    if (rules[i].action.as<faults::Byzantine>())
+      continue;  // refuse_byzantine() allows the default swarm's
     if (const std::optional<Problem> problem = live_problem(rules[i], list + std::to_string(i)))
       throw InputError(scenario.source, *problem);
   }

@@ -75,10 +75,10 @@ void count_fault_rates(const Scenario& scenario, const RunResult& result, Eviden
 // The default swarm's rule is optional, and selects no server in a cluster that is too small.
 void count_byzantine_runs(const Scenario& scenario, const RunResult& result, Evidence& out) {
   for (const FaultRule& rule : scenario.swarm.rules) {
-    if (rule.action.byzantine()) out.faults["byzantine"] = 0;
+    if (rule.action.as<faults::Byzantine>()) out.faults["byzantine"] = 0;
   }
   for (const StruckFault& fault : result.struck) {
-    if (fault.action.byzantine() && fault.changed) out.faults["byzantine"] = 1;
+    if (fault.action.as<faults::Byzantine>() && fault.changed) out.faults["byzantine"] = 1;
   }
 }
 

@@ -191,9 +191,9 @@ void add_byzantine_excess(const Scenario& scenario, const Registry& registry,
                           const RunResult& result, Exposure& exposure) {
   std::map<uint16_t, std::set<NodeId>> byzantine, faulty;
   for (const StruckFault& fault : result.struck) {
-    if (!fault.action.byzantine() && !row_of(fault.action).crashes_node()) continue;
+    if (!fault.action.as<faults::Byzantine>() && !row_of(fault.action).crashes_node()) continue;
     for (const NodeId node : fault.nodes) {
-      if (fault.action.byzantine()) byzantine[scenario.nodes.of(node)].insert(node);
+      if (fault.action.as<faults::Byzantine>()) byzantine[scenario.nodes.of(node)].insert(node);
       if (scenario.nodes.is_server(node)) faulty[scenario.nodes.of(node)].insert(node);
     }
   }

@@ -42,7 +42,7 @@ SteppedCluster::SteppedCluster(const RunSpec& spec, Cast cast)
     links_[i].shortest = network.link(NodeId(i / size()), NodeId(i % size())).delay.shortest();
   }
   for (const FaultRule& rule : spec.faults) {
-    if (rule.action.byzantine() != nullptr) byzantine_rules_.push_back(rule);
+    if (rule.action.as<faults::Byzantine>() != nullptr) byzantine_rules_.push_back(rule);
   }
   choices_.set_strategy(this);
   choices_.delegate_buggify();
@@ -119,7 +119,7 @@ void SteppedCluster::corrupt_servers() {
     if (timetable_ != nullptr) timetable_->faults.push_back(rule);
     for (const NodeId id : rule.action.target()->nodes) {
       ByzantineNodes& table = population_.make_faulty(id);
-      table.corrupt(population_.slot(id), id, *rule.action.byzantine());
+      table.corrupt(population_.slot(id), id, *rule.action.as<faults::Byzantine>());
       table.rewind();
       seen_.lifecycle.push_back({id, false, now_, events_++, 0, true});
     }

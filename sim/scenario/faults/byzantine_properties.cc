@@ -90,7 +90,7 @@ std::vector<std::string> switched_off_properties(const Scenario& scenario, const
                                                  const std::vector<StruckFault>& struck) {
   std::set<size_t> affected;
   for (const StruckFault& fault : struck) {
-    if (fault.action.byzantine() == nullptr) continue;
+    if (fault.action.as<faults::Byzantine>() == nullptr) continue;
     for (const NodeId server : fault.nodes) affected.insert(scenario.nodes.of(server));
   }
   if (!affected.empty() && scenario.groups.back().of_groups)

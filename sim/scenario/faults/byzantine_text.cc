@@ -156,7 +156,7 @@ void refuse_byzantine(const Scenario& scenario, const std::string& what) {
   Value required = scenario.tree;
   for (size_t i = 0; i < scenario.swarm.rules.size(); ++i) {
     const FaultRule& rule = scenario.swarm.rules[i];
-    const faults::Byzantine* fault = rule.action.byzantine();
+    const auto* fault = rule.action.as<faults::Byzantine>();
     if (fault == nullptr || fault->amount != faults::Byzantine::Amount::up_to_tolerated) continue;
     if (!is_in_every_run(rule))
       required.find("swarm")->find("faults")->items.at(i).erase("byzantine");

@@ -10,7 +10,7 @@ namespace {
 
 void restrict_to_name(const At& at, const std::string& noun, const MaintenanceCatalog::Names& names,
                       Action& action, Reading& reading) {
-  const std::string& name = action.maintenance()->name;
+  const std::string& name = action.as<faults::Maintenance>()->name;
   const std::string subject = noun + " " + to_json(shortened(name, 60));
   const auto found = names.find(name);
   if (found == names.end()) {
@@ -38,7 +38,7 @@ void restrict_to_name(const At& at, const std::string& noun, const MaintenanceCa
 
 void check_maintenance(const At& at, const MaintenanceCatalog* catalog, Action& action,
                        Reading& reading) {
-  const faults::Maintenance* work = action.maintenance();
+  const auto* work = action.as<faults::Maintenance>();
   if (work == nullptr || catalog == nullptr || !catalog->is_known) return;
   if (work->kind == MaintenanceKind::upgrade) {
     restrict_to_name(at, "version", catalog->versions, action, reading);

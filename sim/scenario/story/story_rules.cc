@@ -123,7 +123,8 @@ class StoryRuleReader {
       const At name{*at.value.find(key), &at, "/end"};
       const uint32_t ended = entry_named(events_.value, index, name.value.text).value_or(index);
       const FaultRule* fault = story_.entries[ended].fault.example.get();
-      if (fault == nullptr || !fault->action.lasts() || fault->action.stall() != nullptr) {
+      if (fault == nullptr || !fault->action.lasts() ||
+          fault->action.as<faults::Stall>() != nullptr) {
         reading_.problem(
             name, "expected the name of an earlier fault that lasts, got " + describe(name.value),
             R"(for example {"name": "lossy", "drop": {"to": "n1"}}, {"end": "lossy"})");

@@ -43,7 +43,7 @@ TEST_F(ByzantineSwarm, CorrectProtocolsPassWithUpToFOfEachSampledSize) {
       ASSERT_EQ(result.verdict, Verdict::pass) << name << " " << seed << " " << result.undecided;
       size_t& faulty = most[spec.group().servers];
       for (const StruckFault& fault : result.struck) {
-        if (fault.action.byzantine()) faulty = std::max(faulty, fault.nodes.size());
+        if (fault.action.as<faults::Byzantine>()) faulty = std::max(faulty, fault.nodes.size());
       }
     }
     EXPECT_EQ(most, expected);

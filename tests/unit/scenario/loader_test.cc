@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "sim/base/error.h"
+#include "sim/fault/fault_table.h"
 #include "sim/scenario/action_text.h"
 #include "sim/scenario/config_tables.h"
 #include "sim/scenario/fault_reader.h"
@@ -248,8 +249,8 @@ TEST(Faults, EveryKindIsWrittenAsItWasRead) {
     EXPECT_EQ(action.text().name, kind);
     EXPECT_EQ(write_value_inline(write_action(action, {s.nodes, s.network, s.disk})), text);
   }
-  for (const ActionText& kind : action_texts()) {
-    EXPECT_GT(spelled.count(std::string(kind.name)), 0u) << kind.name;
+  for (const FaultRow& row : fault_rows().first(static_cast<size_t>(FaultKind::drop))) {
+    EXPECT_GT(spelled.count(std::string(row.text.name)), 0u) << row.text.name;
   }
 }
 

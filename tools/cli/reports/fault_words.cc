@@ -93,7 +93,9 @@ std::string faults_text(const RunResult& result, bool is_brief) {
       if (effect.follows == row->kind) add(effect.name, effect.noun);
     }
   }
-  const auto stalls_thread = [](const StruckFault& one) { return one.action.stall() != nullptr; };
+  const auto stalls_thread = [](const StruckFault& one) {
+    return one.action.as<faults::Stall>() != nullptr;
+  };
   if (std::none_of(result.struck.begin(), result.struck.end(), stalls_thread))
     add("stall", "disk stall");
   if (std::exchange(counts["switch"], 0) > 0)
