@@ -54,12 +54,11 @@ struct Config : Planted<Mutant> {
   // Filled in by the registration.
   uint32_t workers = 0;
 
-  bool identity = false;          // a node that restarts with an empty disk halts
-  mutable bool prepared = false;  // `plan` and `expected` are final
-  bool before_0_8 = false;        // ClusterPlan's
-  EngineRules stored_rules{};
+  bool identity = false;           // a node that restarts with an empty disk halts
+  mutable bool prepared = false;   // `plan` and `expected` are final
+  EngineRules stored_rules{};      // ClusterPlan's
   bool awaits_submission = false;  // a story submits the job
-  EngineRules rules() const { return stored_rules.with_flag(before_0_8); }
+  EngineRules rules() const { return stored_rules; }
 
   bool expects_identity(const Durable& disk) const {
     return identity && (rules().has(quirk::unused_disk_counts_as_lost) || !disk.unused());

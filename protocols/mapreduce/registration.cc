@@ -214,7 +214,7 @@ std::vector<Demand> job_demands(const ClusterPlan& plan) {
 std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   Config config = config_of_nodes(plan);
   config.mutants = planted_mutants(mutants(), plan);
-  plan.rules().store_in(config);
+  config.stored_rules = plan.rules();
   config.plan = with_mutants(config);
   const auto shared = std::make_shared<const Config>(std::move(config));
   std::vector<std::unique_ptr<NodeTable>> out;

@@ -81,9 +81,8 @@ struct Config : Planted<Mutant> {
 
   kv::Application application;    // a state machine of one's own, as every server begins with it
   kv::MutantSet machine_mutants;  // planted in the state machine
-  bool before_0_8 = false;        // ClusterPlan's
-  EngineRules stored_rules{};
-  EngineRules rules() const { return stored_rules.with_flag(before_0_8); }
+  EngineRules stored_rules{};     // ClusterPlan's
+  EngineRules rules() const { return stored_rules; }
 
   // Whether anything depends on when servers heard from one another.
   bool notes_contact() const { return pre_vote || check_quorum || stickiness || membership.strict; }

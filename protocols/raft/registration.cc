@@ -312,7 +312,7 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   config.mutants = planted_mutants(mutants(), plan);
   config.machine_mutants = kv::planted_mutants(plan);
   if (plan.rules().has(quirk::retry_storms)) config.mutants.add(Mutant::retry_storm);
-  plan.rules().store_in(config);
+  config.stored_rules = plan.rules();
   const OperatorConfig schedule = operator_config(config, plan.servers, plan.rules());
   kv::ClientConfig clients = kv::client_config(plan);
   clients.checks_every_server = config.follower_reads;

@@ -63,11 +63,10 @@ struct Config : Planted<Mutant> {
   uint64_t random_program = 0;    // a seed for generate_program() that replaces `program`; 0: none
   bool identity = false;          // a node that restarts with an empty disk halts
   mutable bool prepared = false;  // `plan` and `expected` are final
-  bool before_0_8 = false;        // ClusterPlan's
-  EngineRules stored_rules{};
+  EngineRules stored_rules{};     // ClusterPlan's
   std::map<std::string, size_t> submitted_lines{};  // of `program`, up to each entry of a story
   bool has_client = false;                          // which submits those entries
-  EngineRules rules() const { return stored_rules.with_flag(before_0_8); }
+  EngineRules rules() const { return stored_rules; }
 
   bool expects_identity(const Durable& disk) const {
     return identity && (rules().has(quirk::unused_disk_counts_as_lost) || !disk.unused());

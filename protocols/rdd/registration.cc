@@ -148,7 +148,7 @@ Config config_of_nodes(const ClusterPlan& plan) {
     shared.plan = program_of(shared, inputs_of(mapreduce::job_inputs(plan)), plan.rules());
   Config config = shared;
   config.executors = plan.servers - 1;
-  plan.rules().store_in(config);
+  config.stored_rules = plan.rules();
   return config;
 }
 

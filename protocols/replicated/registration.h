@@ -37,7 +37,7 @@ Protocol role(const Registry& registry, std::string name, std::string about,
     auto config = std::make_shared<typename Server<N>::Config>();
     config->log = plan.config_as<raft::Config>();
     config->log.application = kv::Application(DiskImage{});
-    plan.rules().store_in(config->log);
+    config->log.stored_rules = plan.rules();
     // No client would commit the first entry.
     if (!plan.rules().has(quirk::replicas_omit_no_op)) config->log.no_op = true;
     if (plan.whole) config->node = config_of(*plan.whole);

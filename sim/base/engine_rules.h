@@ -25,10 +25,6 @@ constexpr bool is_earlier_engine(std::string_view a, std::string_view b) {
   return false;
 }
 
-// The form in which released structs store their rules. Old rules are numbered from 1 in the order
-// of their versions, so further ones need no enumerator.
-enum class FaultSemantics : uint8_t { current, engine_0_3, engine_0_7 };
-
 // A behaviour that old engines had.
 struct Quirk {
   uint8_t end;  // the position of the first version without it
@@ -39,10 +35,6 @@ struct Quirk {
 template <const auto& kVersions>
 class RulesAmong {
  public:
-  constexpr RulesAmong() = default;
-  constexpr explicit RulesAmong(FaultSemantics stored)
-      : position_(stored == FaultSemantics::current ? kLast : static_cast<uint8_t>(stored) - 1) {}
-
   // Returns the current rules for a text that names no engine, such as an empty one.
   static constexpr RulesAmong of_engine(std::string_view version) {
     RulesAmong out;
@@ -59,31 +51,21 @@ class RulesAmong {
   }
 
   constexpr bool has(Quirk quirk) const { return position_ < quirk.end; }
+  // Returns the oldest rules that lack the quirk and are not older than these.
+  constexpr RulesAmong without(Quirk quirk) const {
+    RulesAmong out;
+    out.position_ = std::max(position_, quirk.end);
+    return out;
+  }
 
   // These two serve files and reports, and must not decide a run's behaviour.
   constexpr bool are_old() const { return position_ < kLast; }
   constexpr std::string_view name() const { return kVersions.at(position_); }
 
-  // These three convert to and from released fields, which users' code may read and set.
-  constexpr FaultSemantics stored() const {
-    return static_cast<FaultSemantics>(are_old() ? position_ + 1 : 0);
-  }
-  template <class PlanOrConfig>
-  void store_in(PlanOrConfig& target) const {
-    target.stored_rules = *this;
-    target.before_0_8 = position_ < kFirstWithoutFlag;
-  }
-  constexpr RulesAmong with_flag(bool is_before_0_8) const {
-    RulesAmong out;
-    out.position_ = is_before_0_8 ? std::min<uint8_t>(position_, kFirstWithoutFlag - 1)
-                                  : std::max(position_, kFirstWithoutFlag);
-    return out;
-  }
-
   friend bool operator==(RulesAmong, RulesAmong) = default;
 
  private:
-  static constexpr uint8_t kLast = kVersions.size() - 1, kFirstWithoutFlag = 2;
+  static constexpr uint8_t kLast = kVersions.size() - 1;
   uint8_t position_ = kLast;
 };
 

@@ -56,7 +56,7 @@ class Host {
              const FileImage* initial = nullptr);
   // Sets the rules of a host without a disk. No quirk that ended with 0.8 applies to such a host.
   void set_diskless_rules(EngineRules rules) {
-    if (!has_disk_) settings_.rules = rules.with_flag(false);
+    if (!has_disk_) settings_.rules = rules.without(quirk::sync_returns_at_once);
   }
   // Returns how a program starts here by default. Call it once, before start().
   ProgramStart prepare(HostOptions options, Ctx& ctx);

@@ -12,7 +12,7 @@ World make_run_world(const RunSpec& spec, uint64_t seed, Strategy* strategy, Swa
   Cast cast = make_cast(spec);
   WorldSpec world{std::move(cast.groups), spec.network,  spec.disk,
                   spec.machines,          spec.clocks,   spec.faults,
-                  spec.overrides,         spec.max_down, spec.fault_semantics};
+                  spec.overrides,         spec.max_down, spec.rules()};
   for (const GroupSpec& group : spec.groups) world.leader_facts.push_back(group.leader);
   for (size_t i = 0; i < spec.groups.size(); ++i) {
     if (!spec.groups[i].runs_programs() || spec.rules().has(quirk::no_program_machine)) continue;

@@ -103,8 +103,8 @@ struct RunSpec {
   RunLimits limits;
   std::shared_ptr<const Overrides> overrides;
   MaxDown max_down{};
-  FaultSemantics fault_semantics = FaultSemantics::current;
-  EngineRules rules() const { return EngineRules(fault_semantics); }
+  EngineRules stored_rules{};
+  EngineRules rules() const { return stored_rules; }
   Ratio buggify{};  // how often an enabled BUGGIFY point fires
   std::shared_ptr<const StorySpec> story{};
   std::vector<SettingTime> long_settings{};  // the shortest first

@@ -17,8 +17,8 @@ struct FaultContext {
   const std::vector<const FactType*>& facts;
   const NetworkConfig& network;
   const DiskConfig& disk;
-  FaultSemantics semantics = FaultSemantics::current;
-  EngineRules rules() const { return EngineRules(semantics); }
+  EngineRules stored_rules{};
+  EngineRules rules() const { return stored_rules; }
   bool has_leader = false;  // declared by a protocol; a fact named `elected` counts without it
   bool runs_programs = false;
   const MaintenanceCatalog* maintenance = nullptr;

@@ -26,7 +26,7 @@ class GroupReader {
     plan().inputs = text_.inputs;
     parties_ > 0 ? take_parties() : read_nodes();
     read_clients();
-    rules_of_tree(root()).store_in(plan());  // its actions and its checks may ask for them
+    plan().stored_rules = rules_of_tree(root());  // its actions and its checks may ask for them
     if (text_.events.value != nullptr && protocol_ != nullptr) {
       if (protocol_->subject() == TestSubject::workload) preview_config();
       read_story_entries({text_.events.at(), protocol_, text_.clients.value, text_.parties,

@@ -149,9 +149,8 @@ void Loader::read_semantics() {
   }
   const auto choice = codec::read_choice(top_.fault_semantics.at(), versions, reading_);
   if (!choice) return;
-  const EngineRules rules = EngineRules::of_engine(versions[*choice]);
-  out_.fault_semantics = rules.stored();
-  for (ScenarioGroup& group : out_.groups) rules.store_in(group.plan);
+  out_.stored_rules = EngineRules::of_engine(versions[*choice]);
+  for (ScenarioGroup& group : out_.groups) group.plan.stored_rules = out_.rules();
 }
 
 void Loader::find_protocols(const At& root) {

@@ -300,7 +300,7 @@ RunSpec make_run_spec(const Scenario& scenario, const Registry& registry) {
     out.limits.handler_time = default_handler_time(scenario, registry);
   out.expected_violation = scenario.expect.violates;
   out.max_down = with_declared_recovery(scenario, registry);
-  out.fault_semantics = scenario.fault_semantics;
+  out.stored_rules = scenario.rules();
   if (!scenario.overrides.empty()) {
     out.overrides = std::make_shared<const Overrides>(scenario.overrides);
   }

@@ -56,9 +56,8 @@ struct ClusterPlan {
   std::shared_ptr<const ClusterPlan> whole;
   uint16_t party = 0;
   bool cold_start = false;  // start a new process, instead of copying a started one
-  bool before_0_8 = false;  // nodes behave as in engines up to 0.7, whose repros depend on it
   EngineRules stored_rules{};
-  EngineRules rules() const { return stored_rules.with_flag(before_0_8); }
+  EngineRules rules() const { return stored_rules; }
   bool checks_assertions = true;             // of programs; false if "properties" leaves them out
   std::shared_ptr<const StorySpec> story{};  // null without "events"
   uint32_t story_clients = 0;  // the last of `clients`, which issue only the story's operations

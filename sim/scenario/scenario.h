@@ -100,8 +100,8 @@ struct Scenario {
   ExploreSpec explore;
   std::vector<std::string> drawn;  // by the swarm's ranges: "nodes 7" (swarm_ranges.h)
   MaxDown max_down{};
-  FaultSemantics fault_semantics = FaultSemantics::current;
-  EngineRules rules() const { return EngineRules(fault_semantics); }
+  EngineRules stored_rules{};
+  EngineRules rules() const { return stored_rules; }
   std::vector<std::string> reach{};  // the probes that a campaign must hit
   // The tree before the default swarm was expanded; null if it does not ask for that swarm.
   std::shared_ptr<const Value> unexpanded{};

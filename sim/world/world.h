@@ -71,7 +71,7 @@ struct WorldSpec {
   std::vector<FaultRule> faults;
   std::shared_ptr<const Overrides> overrides;
   MaxDown max_down{};
-  FaultSemantics semantics = FaultSemantics::current;
+  EngineRules rules{};
   std::vector<LeaderFact> leader_facts{};  // by group; missing: not declared
   std::vector<bool> program_groups{};      // by group: its nodes use a ProgramMachine; missing: no
   std::shared_ptr<const StorySpec> story{};

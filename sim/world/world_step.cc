@@ -11,7 +11,7 @@
 namespace ordain {
 
 World::World(std::vector<std::unique_ptr<NodeTable>> tables, WorldSpec spec, uint64_t seed)
-    : env_(std::move(spec.groups), seed, EngineRules(spec.semantics)),
+    : env_(std::move(spec.groups), seed, spec.rules),
       population_(std::move(tables), groups()),
       clocks_(std::move(spec.clocks), size()),
       disks_(spec.disk, population_),

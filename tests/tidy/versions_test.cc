@@ -20,7 +20,6 @@ struct VersionSpelling {
 constexpr const char* kTokenReader = "sim/explore/campaign/seed_token.cc";
 
 const std::vector<VersionSpelling> kVersionSpellings{
-    {"FaultSemantics::"},
     {"before_0_"},
     {"ended_by("},
     {"semantics =="},
@@ -45,12 +44,6 @@ const std::vector<VersionSpelling> kVersionSpellings{
       "tools/api/system_scenarios.cc", "tools/api/fuzz.cc", "tools/files/saved_program.h",
       "tools/programs/harness_flags.cc", "tools/programs/nemesis.cc"}}};
 
-bool declares_released_field(std::string_view line) {
-  return line.ends_with("semantics = FaultSemantics::current;") ||
-         line.starts_with("  bool before_0_8 = false;") ||
-         line.ends_with("{ return stored_rules.with_flag(before_0_8); }");
-}
-
 std::vector<Finding> check_versions(const SourceFile& file) {
   std::vector<Finding> out;
   const std::string code = code_only(file.text);
@@ -58,7 +51,7 @@ std::vector<Finding> check_versions(const SourceFile& file) {
   for (const std::string_view line : lines_of(code)) {
     ++number;
     for (const auto& [text, allowed_in] : kVersionSpellings) {
-      if (line.find(text) == line.npos || declares_released_field(line)) continue;
+      if (line.find(text) == line.npos) continue;
       if (starts_with_any(file.path, allowed_in)) continue;
       out.push_back({file.path, number, text + " tests a version; use rules.has(quirk::NAME)"});
     }
@@ -67,7 +60,7 @@ std::vector<Finding> check_versions(const SourceFile& file) {
 }
 
 TEST(Versions, ComparisonsAreFound) {
-  for (const char* text : {"x = stored != FaultSemantics::current;", "if (plan.before_0_8) f();",
+  for (const char* text : {"x = spec.rules() != EngineRules();", "if (plan.before_0_8) f();",
                            "lab.engine == \"0.7\"", "if (spec.rules().are_old()) f();"}) {
     EXPECT_EQ(check_versions({"sim/run/x.cc", text}).size(), 1U) << text;
   }

@@ -58,10 +58,9 @@ struct Config : Planted<Mutant> {
 
   kv::Application application;    // a state machine of one's own, as every server begins with it
   kv::MutantSet machine_mutants;  // planted in the state machine
-  bool before_0_8 = false;        // ClusterPlan's
-  EngineRules stored_rules{};
+  EngineRules stored_rules{};     // ClusterPlan's
   bool story_reconfigures = false;
-  EngineRules rules() const { return stored_rules.with_flag(before_0_8); }
+  EngineRules rules() const { return stored_rules; }
 
   bool reconfigures() const { return story_reconfigures || !reconfigure.empty(); }
   bool collects() const { return batch_delay > Duration{}; }

@@ -135,7 +135,7 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   config.mutants = planted_mutants(mutants(), plan);
   config.machine_mutants = kv::planted_mutants(plan);
   if (plan.rules().has(quirk::retry_storms)) config.mutants.add(Mutant::retry_storm);
-  plan.rules().store_in(config);
+  config.stored_rules = plan.rules();
   std::vector<std::unique_ptr<NodeTable>> out;
   add_nodes<Server>(std::move(config), plan.servers, out);
   add_nodes<kv::Client>(kv::client_config(plan), plan.clients, out);

@@ -26,7 +26,7 @@ FaultVocabulary::FaultVocabulary(const Scenario& scenario, const Registry& regis
 
 FaultContext FaultVocabulary::context() {
   const Scenario& scenario = messages_.scenario();
-  return {facts_,      scenario.network, scenario.disk, scenario.fault_semantics,
+  return {facts_,      scenario.network, scenario.disk, scenario.rules(),
           has_leader_, runs_programs_,   maintenance_,  &messages_};
 }
 

@@ -25,18 +25,13 @@ TEST(EngineRules, EachReleasedEngineHasItsRules) {
     EXPECT_EQ(rules.has(quirk::no_grace_period), rules.name() == "0.3" || rules.name() == "0.4");
     EXPECT_EQ(rules.has(quirk::snapshot_loops), is_earlier_engine(engine, "0.10"));
     EXPECT_EQ(rules.has(quirk::overrides_limit_sampling), is_earlier_engine(engine, "0.11"));
-    EXPECT_EQ(EngineRules(rules.stored()).name(), name);
   }
   EXPECT_FALSE(EngineRules::of_engine("").are_old());
 }
 
-TEST(EngineRules, ReleasedFieldsKeepTheirMeaning) {
-  EXPECT_EQ(EngineRules().stored(), FaultSemantics::current);
-  EXPECT_EQ(EngineRules::of_engine("0.3").stored(), FaultSemantics::engine_0_3);
-  EXPECT_EQ(EngineRules::of_engine("0.7").stored(), FaultSemantics::engine_0_7);
-  EXPECT_EQ(EngineRules().with_flag(true).name(), "0.4");
-  EXPECT_EQ(EngineRules::of_engine("0.3").with_flag(true).name(), "0.3");
-  EXPECT_EQ(EngineRules::of_engine("0.3").with_flag(false).name(), "0.8");
+TEST(EngineRules, LeavingAQuirkOutRaisesOnlyOlderRules) {
+  EXPECT_EQ(EngineRules::of_engine("0.3").without(quirk::ended_by("0.8")).name(), "0.8");
+  EXPECT_EQ(EngineRules::of_engine("0.11").without(quirk::ended_by("0.8")).name(), "0.11");
 }
 
 constexpr auto kWithNextVersion = [] {
@@ -50,13 +45,7 @@ TEST(EngineRules, TheNextVersionLeavesSavedRunsTheirBehaviour) {
   using Next = RulesAmong<kWithNextVersion>;
   constexpr Quirk kEndedNext = Next::ended_by("0.100");
   for (const std::string_view engine : kRuleVersions) {
-    // The rules pass through a scenario's and a plan's released fields, as in the loader.
-    struct {
-      Next stored_rules;
-      bool before_0_8 = false;
-    } plan;
-    Next(Next::of_engine(engine).stored()).store_in(plan);
-    const Next saved = plan.stored_rules.with_flag(plan.before_0_8);
+    const Next saved = Next::of_engine(engine);
     EXPECT_TRUE(saved.are_old() && saved.has(kEndedNext)) << engine;
     for (const std::string_view end : kRuleVersions) {
       EXPECT_EQ(saved.has(Next::ended_by(end)),

@@ -246,7 +246,7 @@ TEST(Engines, DisagreeIfOwnMessagesSurviveACrash) {
   Coverage coverage;
   for (uint64_t seed = 1; seed <= 300; ++seed) {
     RunSpec spec = generated_spec(seed);
-    spec.fault_semantics = EngineRules::of_engine("0.11").stored();
+    spec.stored_rules = EngineRules::of_engine("0.11");
     if (!is_model_path(spec, seed, coverage)) return;
   }
   FAIL() << "the comparison does not notice the old behaviour";

@@ -66,7 +66,7 @@ TEST(Standstill, WithoutOptingInOnlyARunAtItsEventLimitIsAStorm) {
   EXPECT_EQ(whole.messages.delivered, kLongChain);
   spec.limits.events = whole.events - 1000;
   EXPECT_EQ(run(spec, 1).undecided_cause.kind, UndecidedKind::message_limit);
-  spec.fault_semantics = EngineRules::of_engine("0.13").stored();
+  spec.stored_rules = EngineRules::of_engine("0.13");
   EXPECT_EQ(run(spec, 1).undecided_cause.kind, UndecidedKind::event_limit);
 }
 

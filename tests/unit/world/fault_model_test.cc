@@ -326,7 +326,7 @@ TEST(Backlogs, HealingEndsABandwidthQueueOnlyIfAFaultCausedIt) {
   narrow.config.bandwidth = 1;
   lab.world.faults = {test::rule_at(milliseconds(1), narrow)};
   EXPECT_EQ(backlogs::heard_soon_after_healing(lab), 10u);
-  lab.world.semantics = FaultSemantics::engine_0_3;
+  lab.world.rules = EngineRules::of_engine("0.3");
   EXPECT_EQ(backlogs::heard_soon_after_healing(lab), 0u);
 }
 
