@@ -86,18 +86,20 @@ case_final_reads() { # slow
 
 # auto kills a node that reads its files back, and cuts the power of one that syncs them.
 case_auto() { # slow cpu=60
-  auto=(-w lin-kv --node-count 1 --rate 20 --faults auto --runs 4)
+  auto=(-w lin-kv --node-count 1 --rate 20 --faults auto)
   for each in log:kill,crash flushes:crash syncs:; do
-    tested 0 "${each%:*}" "${auto[@]}" --save-scenario saved.json
+    tested 0 "${each%:*}" "${auto[@]}" --runs 4 --save-scenario saved.json
     for kind in kill crash; do
       [[ $(grep -c "\"$kind\":" saved.json || true) == 0 ]] && has=no || has=yes
       [[ ${each#*:} == *$kind* ]] && expected=no || expected=yes
       [[ $has == "$expected" ]] || fail "${each%:*} gets $kind: $has"
     done
   done
-  tested 1 buffers "${auto[@]}"
-  tested 1 buffers_after_header "${auto[@]}"
-  tested 1 syncs_once "${auto[@]}"
+  # Stalls lie at addresses in Python, so each build of it has other runs. About 30% of them expose
+  # syncs_once, and 40 runs miss it less than once in a million.
+  for each in buffers buffers_after_header syncs_once; do
+    tested 1 "$each" "${auto[@]}" --runs 40 --until-failure
+  done
   exits 0 "$ORDAIN" replay store/latest --bin "$python" -- -SB node.py syncs_once
 }
 
@@ -106,7 +108,7 @@ case_auto_with_procfile() { # slow cpu=60
   "$ORDAIN" new . --cluster >/dev/null
   printf '%s\n' "db: $python server.py timer" "cache: $python server.py memory" \
     "client: $python client.py" >Procfile
-  exits 1 "$ORDAIN" test --cluster Procfile --faults auto --runs 10 --time-limit 4 --jobs 1 \
+  exits 1 "$ORDAIN" test --cluster Procfile --faults auto --runs 40 --time-limit 4 --jobs 1 \
     --no-shrink --until-failure --save-scenario saved.json
   grep -q '"crash": "db"' saved.json
   ! grep -E '"(kill|crash)": .*"(cache|any|all|reporter)"' saved.json || fail 'the cache is stopped'
