@@ -40,7 +40,7 @@ set(tools_authoring_headers protocol)
 ordain_family(pbft       tools_authoring)
 ordain_registry(protocols_simulator ${ordain_families})
 
-ordain_layer(tools_process   tools/process        sim_platform)
+ordain_layer(tools_process   tools/process        sim_platform ${ordain_zlib})
 ordain_layer(tools_files     tools/files          sim_explore tools_process)
 ordain_layer(tools_api       tools/api            tools_files Threads::Threads)
 ordain_layer(tools_report    tools/report         tools_api)
@@ -58,7 +58,7 @@ ordain_family(libraft    protocols_adapter)
 
 ordain_layer(tools_runner    tools/programs/runner    sim_core sim_platform)
 ordain_layer(tools_programs  tools/programs           tools_report tools_runner protocols_maelstrom
-                                                      protocols_cluster)
+                                                      protocols_cluster ${ordain_libarchive})
 ordain_layer(tools_clusters  tools/programs/clusters  tools_programs protocols_cluster)
 ordain_layer(tools_grader    tools/programs/grader    tools_clusters tools_new)
 ordain_layer(tools_live      tools/live               tools_api)

@@ -24,7 +24,8 @@ set(ordain_top_layers library_support ${ordain_cli} protocols)
 add_library(ordain_archive STATIC EXCLUDE_FROM_ALL)  # ordain_finish_layers adds their objects
 set_target_properties(ordain_archive PROPERTIES OUTPUT_NAME ordain EXPORT_NAME ordain LINKER_LANGUAGE CXX)
 target_compile_features(ordain_archive INTERFACE cxx_std_20)
-target_link_libraries(ordain_archive INTERFACE Boost::headers Threads::Threads ${CMAKE_DL_LIBS})
+target_link_libraries(ordain_archive INTERFACE Boost::headers Threads::Threads ${CMAKE_DL_LIBS}
+  ZLIB::ZLIB LibArchive::LibArchive)
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/ordain-config-version.cmake
   VERSION ${ordain_version} COMPATIBILITY AnyNewerVersion)
 

@@ -11,6 +11,9 @@ dependencies:
   - nlohmann_json
   - cli11
   - xxhash
+  - utfcpp
+  - zlib
+  - libarchive
   - gtest
   - benchmark
   - jsonschema

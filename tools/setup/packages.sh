@@ -36,6 +36,12 @@ available() {
     nlohmann-json3-dev) has_header nlohmann/json.hpp ;;
     libcli11-dev) has_header CLI/CLI.hpp ;;
     libxxhash-dev) has_header xxhash.h ;;
+    libutfcpp-dev) has_header utf8.h || has_header utf8cpp/utf8.h ;;
+    zlib1g-dev) has_header zlib.h ;;
+    libarchive-dev) has_header archive.h ;;
+    nettle-dev) # only Debian's static libarchive needs it
+      has_header nettle/aes.h || [[ -n ${CONDA_PREFIX:-} ]] || ! may_install
+      ;;
     libraft-dev) has_header raft.h ;;
     libdw-dev) has_header elfutils/libdw.h ;;
     libxapian-dev) has_header xapian.h ;;

@@ -11,6 +11,8 @@ BUILD = SOURCE / "build/arm64"
 ROOT = BUILD / "root"
 PACKAGES = ("base-passwd bash busybox-static coreutils dash diffutils findutils grep libc-bin "
             "libgtest-dev libstdc++6 nodejs procps python3 sed util-linux").split()
+# Without their dependencies, whose headers would hide those of the cross compiler.
+STATIC_LIBRARIES = ["libarchive-dev", "nettle-dev", "zlib1g-dev"]
 MODULES = ["virtio_mmio", "9pnet_virtio", "9p"]
 
 
@@ -48,15 +50,15 @@ def unpack(packages, folder):
 def prepare_root():
     """Fills ROOT with the guest's programs, unless it has them."""
     stamp = ROOT / "packages.txt"
-    if stamp.exists() and stamp.read_text().split() == PACKAGES:
+    if stamp.exists() and stamp.read_text().split() == PACKAGES + STATIC_LIBRARIES:
         return
-    unpack(with_dependencies(PACKAGES), ROOT)
+    unpack(with_dependencies(PACKAGES) + STATIC_LIBRARIES, ROOT)
     for name in "passwd", "group":
         shutil.copy(ROOT / f"usr/share/base-passwd/{name}.master", ROOT / "etc" / name)
     # The host's Python has the guest's version, and bytecode is portable.
     subprocess.run(["/usr/bin/python3", "-m", "compileall", "-q", "-s", ROOT, "-p", "/", "-e", ROOT,
                     *ROOT.glob("usr/lib/python3.*")], check=True)
-    stamp.write_text(" ".join(PACKAGES))
+    stamp.write_text(" ".join(PACKAGES + STATIC_LIBRARIES))
 
 
 def add_module(name, tree, modules):

@@ -5,7 +5,7 @@ import {join} from 'node:path';
 import type {Plugin, Rollup} from 'vite';
 
 const kRule = `\n${'='.repeat(78)}\n`;
-const kInCore = ['boost', 'nlohmann-json', 'xxhash', 'llvm', 'wasi-libc']; // the WebAssembly module
+const kInCore = ['boost', 'nlohmann-json', 'xxhash', 'utfcpp', 'llvm', 'wasi-libc']; // the WebAssembly module
 const kPackageFolder = /^\0?(.*\/node_modules\/(?:@[^/]+\/)?[^/]+)\//;
 
 const read = (...path: string[]): string => readFileSync(join(...path), 'utf8');

@@ -50,10 +50,13 @@ set(CPACK_PRE_BUILD_SCRIPTS ${CMAKE_CURRENT_LIST_DIR}/finish.cmake)
 set(CPACK_ORDAIN_SOURCE ${PROJECT_SOURCE_DIR})
 set(CPACK_ORDAIN_PORTABLE ${PROJECT_BINARY_DIR}/ordain_portable)
 set(CPACK_ORDAIN_STATIC_GLIBC ${ORDAIN_STATIC_GLIBC})
+set(CPACK_ORDAIN_STATIC_LIBARCHIVE ${ordain_has_static_libarchive})
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_RELEASE 1)
 set(CPACK_DEBIAN_PACKAGE_SECTION science)
 # For writing protocols, and for tests/cases/run. Debian 12 needs the versioned Boost package.
 set(CPACK_DEBIAN_PACKAGE_SUGGESTS
-  "cmake (>= 3.25), g++ (>= 4:12), libboost-dev (>= 1.81) | libboost1.81-dev, libgtest-dev, libraft2, python3")
+  "cmake (>= 3.25), g++ (>= 4:12), libboost-dev (>= 1.81) | libboost1.81-dev"
+  "libarchive-dev, zlib1g-dev, libgtest-dev, libraft2, python3")
+list(JOIN CPACK_DEBIAN_PACKAGE_SUGGESTS ", " CPACK_DEBIAN_PACKAGE_SUGGESTS)
 include(CPack)
