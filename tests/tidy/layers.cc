@@ -64,9 +64,9 @@ struct Library {
 const std::vector<Library>& libraries() {
   static const std::vector<Library> table{
       {"boost/asio", {"tools/explorer/", "tools/live/"}},
-      {"boost/beast", {"tools/explorer/", "tools/process/gunzip.cc"}},
+      {"boost/beast", {"tools/explorer/"}},
       {"boost/core/demangle", {"tools/programs/runner/code/source_map.cc"}},
-      {"boost/crc", {"tools/process/gunzip.cc", "tools/programs/grader/zip.cc"}},
+      {"boost/crc", {"tools/programs/grader/zip.cc"}},
       {"boost/describe", {"sim/", "protocols/", "tools/"}},
       {"boost/mp11", {"sim/", "protocols/", "tools/"}},
       {"boost/iterator", {"tools/programs/clusters/line_search.cc"}},

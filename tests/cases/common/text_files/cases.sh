@@ -82,7 +82,7 @@ case_other_formats_are_named() {
     printf abcd
     tail -c 4 good
   } >bad
-  refused checksum
+  refused damaged
   {
     cat good
     echo more
