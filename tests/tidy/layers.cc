@@ -66,7 +66,6 @@ const std::vector<Library>& libraries() {
       {"boost/asio", {"tools/explorer/", "tools/live/"}},
       {"boost/beast", {"tools/explorer/"}},
       {"boost/core/demangle", {"tools/programs/runner/code/source_map.cc"}},
-      {"boost/crc", {"tools/programs/grader/zip.cc"}},
       {"boost/describe", {"sim/", "protocols/", "tools/"}},
       {"boost/mp11", {"sim/", "protocols/", "tools/"}},
       {"boost/iterator", {"tools/programs/clusters/line_search.cc"}},

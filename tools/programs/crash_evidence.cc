@@ -4,7 +4,7 @@
 #include "sim/explore/record/file_record.h"
 #include "sim/explore/record/run_record.h"
 #include "sim/run/export/event_text.h"
-#include "tools/files/folder_archive.h"
+#include "tools/programs/folder_archive.h"
 
 namespace ordain::programs {
 namespace {

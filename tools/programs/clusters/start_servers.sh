@@ -18,7 +18,8 @@ if [[ ${1-} != --inside ]]; then
   DATA=$(mktemp -d)
   export DATA PATH=$PATH:/usr/sbin:/sbin
   last=$(cd "$here" && printf '%s\n' crash-*.tar | sort -V | tail -n 1)
-  tar -xpf "$here/${CRASH:-$last}" -C "$DATA" --no-same-owner --warning=no-timestamp
+  tar -xpf "$here/${CRASH:-$last}" -C "$DATA" --no-same-owner --warning=no-timestamp \
+    --warning=no-unknown-keyword
   echo "The data and the logs are in $DATA" >&2
   exec unshare --map-root-user --mount --net --pid --fork --kill-child --mount-proc \
     bash "$0" --inside "${@:-bash}"

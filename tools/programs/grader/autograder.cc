@@ -1,6 +1,7 @@
 #include "tools/programs/grader/autograder.h"
 
 #include <filesystem>
+#include <map>
 #include <set>
 
 #include "sim/platform/libraries.h"
@@ -9,15 +10,19 @@
 #include "tools/files/own_files.h"
 #include "tools/files/read_file.h"
 #include "tools/files/warnings.h"
+#include "tools/programs/archive_writer.h"
 #include "tools/programs/grader/cluster_tests.h"
 #include "tools/programs/grader/lab/bundled_labs.h"
 #include "tools/programs/grader/secret.h"
 #include "tools/programs/grader/submission/languages.h"
-#include "tools/programs/grader/zip.h"
 
 namespace ordain::grader {
 namespace {
 
+struct ZipEntry {
+  std::string contents;
+  uint32_t mode = 0644;
+};
 using ZipEntries = std::map<std::string, ZipEntry>;
 
 constexpr uint64_t kLargestPackedFile = 2'000'000'000;
@@ -106,6 +111,15 @@ void add_lab(Lab lab, const std::string& language, ZipEntries& entries) {
     entries["lab/" + path] = {read_file(lab.file(path), kLargestPackedFile), kPrivateProgram};
   }
   entries["lab/lab.json"] = {write_value(tree), kPrivateFile};
+}
+
+std::string zip_archive(const ZipEntries& entries) {
+  programs::ArchiveWriter zip(programs::ArchiveWriter::Format::zip);
+  for (const auto& [path, entry] : entries) {
+    zip.begin(programs::make_archive_entry(path, AE_IFREG | entry.mode, entry.contents.size()));
+    zip.write(entry.contents);
+  }
+  return zip.finish();
 }
 
 }  // namespace

@@ -7,10 +7,10 @@
 
 #include "tools/files/program_folder.h"
 
-namespace ordain {
+namespace ordain::programs {
 
 // Returns the archive, with the folder NODE for each node, or nothing if it would have more than
 // `most_bytes`. It omits sockets and pipes.
 std::optional<std::string> folder_archive(const FoldersByNode& folders, uint64_t most_bytes);
 
-}  // namespace ordain
+}  // namespace ordain::programs
