@@ -1,10 +1,11 @@
 #include "sim/base/text_encoding.h"
 
+#include <utf8.h>
+
 #include <algorithm>
-#include <optional>
+#include <iterator>
 
 #include "sim/base/error.h"
-#include "sim/base/text.h"
 #include "sim/base/utf8.h"
 
 namespace ordain {
@@ -12,162 +13,48 @@ namespace {
 
 using namespace std::string_view_literals;
 
-constexpr size_t kSampleBytes = 4096;  // the start of a file, from which its format is recognised
-constexpr const char* kSaveAsUtf8 = "save it as UTF-8";
-constexpr const char* kExportAsText = "export it as CSV or plain text";
-
-struct BinaryFormat {
-  std::string_view signature;
-  const char* name;
-  const char* remedy;
-  size_t offset = 0;
-};
-
-constexpr BinaryFormat kBinaryFormats[] = {
-    {"\x1F\x8B", "compressed twice with gzip", "unpack it: gunzip -c FILE"},
-    {"\x28\xB5\x2F\xFD", "compressed with zstd", "unpack it: zstd -dc FILE"},
-    {"\xFD\x37zXZ", "compressed with xz", "unpack it: xz -dc FILE"},
-    {"BZh", "compressed with bzip2", "unpack it: bunzip2 -c FILE"},
-    {"\x04\x22\x4D\x18", "compressed with lz4", "unpack it: lz4 -dc FILE"},
-    {"PK\x03\x04", "a zip archive", "unpack it: unzip FILE"},
-    {"7z\xBC\xAF", "a 7z archive", "unpack it: 7z x FILE"},
-    {"ustar", "a tar archive", "unpack it: tar -xf FILE", 257},
-    {"\xD0\xCF\x11\xE0", "an Office document (xls, doc)", kExportAsText},
-    {"PAR1", "a Parquet table", kExportAsText},
-    {"SQLite format 3", "an SQLite database", kExportAsText},
-    {"JEPSEN", "Jepsen's binary record of a test", "check the history.edn beside it"},
-    {"\xFF\xFE\0\0"sv, "UTF-32", kSaveAsUtf8},
-    {"\0\0\xFE\xFF"sv, "UTF-32", kSaveAsUtf8},
-};
-
-bool is_binary_code(char32_t code) {
-  return code < 0x20 && code != '\x1b' && !is_white_space(code);
+// `before` is the text up to the place.
+[[noreturn]] void refuse_encoding(const std::string& source, std::string_view before,
+                                  const std::string& encoding) {
+  const auto line = std::count(before.begin(), before.end(), '\n') + 1;
+  throw InputError(source,
+                   Problem{"line " + std::to_string(line), "this is not " + encoding + " text",
+                           "UTF-16 and UTF-32 need a byte order mark",
+                           "unpack or export the file, and save it as UTF-8"});
 }
 
-// Whether the bytes other than NUL could be UTF-8 text. The sample may end within a character.
-bool resembles_utf8(std::string_view sample) {
-  const size_t invalid = find_invalid_utf8(sample);
-  return (invalid == sample.npos || invalid + 4 > kSampleBytes) &&
-         std::none_of(sample.begin(), sample.end(), [](char c) {
-           return c != '\0' && is_binary_code(static_cast<unsigned char>(c));
-         });
-}
-
-bool starts_like_utf32(std::string_view sample) {
-  if (sample.size() < 8) return false;
-  const auto holds_ascii = [&](size_t position) {
-    for (size_t i = 0; i < 8; ++i) {
-      if ((sample[i] != '\0') != (i % 4 == position)) return false;
-    }
-    return true;
-  };
-  return holds_ascii(0) || holds_ascii(3);
-}
-
-void refuse_known_format(std::string_view bytes, const std::string& source) {
-  const auto refuse = [&](const std::string& name, const char* remedy) {
-    throw InputError(source, Problem{"", "this file is " + name, "", remedy});
-  };
-  const std::string_view sample = bytes.substr(0, kSampleBytes);
-  if (sample.starts_with("%PDF-")) refuse("a PDF document", kExportAsText);
-  if (sample.starts_with("{\\rtf")) refuse("rich text (RTF)", kExportAsText);
-  if (sample.find('\0') == sample.npos && resembles_utf8(sample)) return;  // "PAR1" is a word, too
-  if (sample.starts_with("PK\x03\x04")) {
-    for (const char* part : {"[Content_Types].xml", "xl/workbook", "opendocument"}) {
-      if (bytes.find(part) != bytes.npos) {
-        refuse("an Office document (xlsx, docx, ods)", kExportAsText);
-      }
-    }
+// Converts UTF-16 or UTF-32, whose byte order mark `bytes` starts with.
+template <class Unit>
+std::string from_wide_text(std::string_view bytes, const std::string& source) {
+  const bool is_little_endian = bytes.front() == '\xFF';
+  std::basic_string<Unit> units(bytes.size() / sizeof(Unit), 0);
+  for (size_t at = 0; at < units.size() * sizeof(Unit); ++at) {
+    const char byte = bytes[is_little_endian ? at ^ (sizeof(Unit) - 1) : at];
+    Unit& unit = units[at / sizeof(Unit)];
+    unit = static_cast<Unit>(unit << 8U | static_cast<unsigned char>(byte));
   }
-  for (const BinaryFormat& format : kBinaryFormats) {
-    if (sample.substr(std::min(format.offset, sample.size())).starts_with(format.signature)) {
-      refuse(format.name, format.remedy);
-    }
-  }
-  if (starts_like_utf32(sample)) refuse("UTF-32", kSaveAsUtf8);
-}
-
-enum class ByteOrder : uint8_t { little, big };
-
-char32_t utf16_unit(std::string_view bytes, size_t at, ByteOrder order) {
-  const char32_t first = static_cast<unsigned char>(bytes[at]);
-  const char32_t second = static_cast<unsigned char>(bytes[at + 1]);
-  return order == ByteOrder::little ? second << 8U | first : first << 8U | second;
-}
-
-// Counts the ASCII characters of a sample read as UTF-16; returns 0 if it is implausible as that.
-// Almost any bytes decode to some CJK text, so other scripts must show spaces or line ends.
-size_t utf16_evidence(std::string_view sample, ByteOrder order) {
-  size_t ascii = 0;
-  bool spaced = false;
-  for (size_t at = 0; at + 1 < sample.size(); at += 2) {
-    const char32_t unit = utf16_unit(sample, at, order);
-    if (is_binary_code(unit)) return 0;
-    if (unit < 0x80) ++ascii;
-    spaced = spaced || unit == ' ' || unit == '\n' || unit == '\r';
-  }
-  return ascii * 4 > sample.size() || (spaced && !resembles_utf8(sample)) ? ascii : 0;
-}
-
-std::optional<ByteOrder> detect_utf16(std::string_view sample) {
-  if (sample.starts_with("\xFF\xFE")) return ByteOrder::little;
-  if (sample.starts_with("\xFE\xFF")) return ByteOrder::big;
-  if (sample.find('\0') == sample.npos) return std::nullopt;
-  const size_t little = utf16_evidence(sample, ByteOrder::little);
-  const size_t big = utf16_evidence(sample, ByteOrder::big);
-  if (little == big) return std::nullopt;
-  return little > big ? ByteOrder::little : ByteOrder::big;
-}
-
-std::string line_after(std::string_view text) {
-  return "line " + std::to_string(std::count(text.begin(), text.end(), '\n') + 1);
-}
-
-std::string from_utf16(std::string_view bytes, ByteOrder order, const std::string& source) {
   std::string out;
-  out.reserve(bytes.size() / 2 + 1);
-  const auto refuse = [&] {
-    normalize_lines(out);
-    throw InputError(source, Problem{line_after(out), "the UTF-16 text has an incomplete character",
-                                     "", "the file may be truncated or mix encodings"});
-  };
-  size_t at = 0;
-  for (; at + 1 < bytes.size(); at += 2) {
-    char32_t code = utf16_unit(bytes, at, order);
-    if (code >= 0xd800 && code <= 0xdfff) {
-      at += 2;
-      const char32_t low = at + 1 < bytes.size() ? utf16_unit(bytes, at, order) : 0;
-      if (code >= 0xdc00 || low < 0xdc00 || low > 0xdfff) refuse();
-      code = 0x10000 + ((code - 0xd800) << 10U) + (low - 0xdc00);
+  bool is_whole = bytes.size() % sizeof(Unit) == 0;
+  try {
+    if constexpr (sizeof(Unit) == 2) {
+      utf8::utf16to8(units.begin(), units.end(), std::back_inserter(out));
+    } else {
+      utf8::utf32to8(units.begin(), units.end(), std::back_inserter(out));
     }
-    append_utf8(out, code);
+  } catch (const utf8::exception&) {
+    is_whole = false;
   }
-  if (at != bytes.size()) refuse();
-  return out;
+  if (is_whole) return out;
+  normalize_lines(out);
+  refuse_encoding(source, out, "UTF-" + std::to_string(8 * sizeof(Unit)));
 }
 
-// Finds a NUL that marks binary data, or UTF-16 that was appended to other text.
-size_t find_binary_nul(std::string_view text, StrayBytes stray) {
-  const size_t first = text.find('\0');
-  if (first == text.npos || first == 0 || stray == StrayBytes::refuse) return first;
-  if (first < kSampleBytes && find_invalid_utf8(text.substr(0, 16)) < 12) return first;
-  return text.find("\0\n\0"sv);
-}
-
-void refuse_stray_bytes(std::string_view text, const std::string& source, StrayBytes stray) {
-  if (const size_t at = find_binary_nul(text, stray); at != text.npos) {
-    throw InputError(source, Problem{line_after(text.substr(0, at)),
-                                     "a NUL byte: the file is binary, or mixes UTF-16 with UTF-8",
-                                     "it must be UTF-8 or UTF-16 text", ""});
-  }
-  if (stray == StrayBytes::keep) return;
-  if (const size_t at = find_invalid_utf8(text); at != text.npos) {
-    const std::string byte = hex64(static_cast<unsigned char>(text[at])).substr(14);
-    throw InputError(source,
-                     Problem{line_after(text.substr(0, at)), "the byte 0x" + byte + " is not UTF-8",
-                             "the encoding may be Latin-1 or Windows-1252",
-                             "convert it: iconv -f WINDOWS-1252 -t UTF-8 FILE"});
-  }
+// A log may have any bytes. But a reader of logs skips the lines that it does not know, so it must
+// not get an archive, which has a binary header before any string, or lines in UTF-16.
+size_t find_foreign_byte(std::string_view text, StrayBytes stray) {
+  if (stray == StrayBytes::refuse) return std::min(text.find('\0'), find_invalid_utf8(text));
+  const std::string_view start = text.substr(0, text.find_first_of("\"\n"));
+  return std::min(start.find_first_of("\0\1\2\3\4\5\6"sv), text.find("\0\n\0"sv));
 }
 
 // Returns the length of the terminal control sequence at the start of `text`, or 0.
@@ -181,13 +68,15 @@ size_t control_sequence_length(std::string_view text) {
 }  // namespace
 
 std::string decode_text(std::string bytes, const std::string& source, StrayBytes stray) {
-  refuse_known_format(bytes, source);
-  if (const auto order = detect_utf16(std::string_view(bytes).substr(0, kSampleBytes))) {
-    bytes = from_utf16(bytes, *order, source);
+  if (bytes.starts_with("\xFF\xFE\0\0"sv) || bytes.starts_with("\0\0\xFE\xFF"sv)) {
+    bytes = from_wide_text<char32_t>(bytes, source);
+  } else if (bytes.starts_with("\xFF\xFE") || bytes.starts_with("\xFE\xFF")) {
+    bytes = from_wide_text<char16_t>(bytes, source);
   }
   normalize_lines(bytes);
   if (bytes.ends_with('\x1a')) bytes.pop_back();  // the end-of-file mark of DOS
-  refuse_stray_bytes(bytes, source, stray);
+  if (const size_t at = find_foreign_byte(bytes, stray); at != bytes.npos)
+    refuse_encoding(source, std::string_view(bytes).substr(0, at), "UTF-8");
   return bytes;
 }
 

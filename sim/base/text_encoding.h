@@ -10,8 +10,8 @@ namespace ordain {
 // The treatment of single bytes that are not text. A history may quote any bytes of a database.
 enum class StrayBytes : uint8_t { refuse, keep };
 
-// Decodes UTF-8 and UTF-16 and applies normalize_lines(). Clean text is returned without a copy.
-// Throws InputError, which names the format or the line, for anything else.
+// Decodes UTF-8, or what a byte order mark names, and applies normalize_lines(). Clean text is
+// returned without a copy. Throws InputError, with the line, for anything else.
 std::string decode_text(std::string bytes, const std::string& source,
                         StrayBytes stray = StrayBytes::refuse);
 

@@ -65,12 +65,13 @@ TEST(Check, OptionsSettleWhatTheRecordLeavesOpen) {
   EXPECT_EQ(ordain({"check", counter, "--responses", "before", "--initial", "0"}).status, 1);
 }
 
-TEST(Check, AnArchiveIsRefusedWithTheCommandThatUnpacksIt) {
+TEST(Check, AnArchiveIsRefused) {
   const TemporaryFolder folder;
-  const Finished packed = ordain({"check", folder.file("history.edn.zst", "\x28\xB5\x2F\xFD")});
+  const std::string start("\xFD\x37zXZ\0", 6);
+  const Finished packed = ordain({"check", folder.file("history.edn.xz", start)});
   EXPECT_EQ(packed.status, 2);
   EXPECT_EQ(packed.out, "");
-  EXPECT_NE(packed.err.find("zstd -dc FILE"), std::string::npos) << packed.err;
+  EXPECT_NE(packed.err.find("line 1: this is not UTF-8 text"), std::string::npos) << packed.err;
 }
 
 }  // namespace

@@ -5,25 +5,6 @@
 namespace ordain::check {
 namespace {
 
-struct Packed {
-  std::string_view magic;
-  const char* what;
-  const char* remedy;
-};
-
-constexpr Packed kPacked[] = {
-    {"\x1F\x8B", "compressed with gzip", "unpack it: gunzip -c FILE | ordain check -"},
-    {"\x28\xB5\x2F\xFD", "compressed with zstd", "unpack it: zstd -dc FILE | ordain check -"},
-    {"\xFD"
-     "7zXZ",
-     "compressed with xz", "unpack it: xz -dc FILE | ordain check -"},
-    {"BZh", "compressed with bzip2", "unpack it: bunzip2 -c FILE | ordain check -"},
-    {"PK\x03\x04", "a zip archive", "unpack it: unzip -p FILE history.edn | ordain check -"},
-    {"JEPSEN", "Jepsen's binary record of a test", "check the history.edn beside it"},
-    {"\xFF\xFE", "UTF-16", "convert it: iconv -f UTF-16 -t UTF-8 FILE | ordain check -"},
-    {"\xFE\xFF", "UTF-16", "convert it: iconv -f UTF-16 -t UTF-8 FILE | ordain check -"},
-};
-
 struct Foreign {
   const char* fields[2];  // that such a map has
   const char* what;
@@ -72,13 +53,6 @@ void refuse_unsupported_workload(const History& history) {
               op.line,
               "\"" + op.f + "\" is an operation of Jepsen's kafka workload, which is not supported",
               "", "use the checker that Jepsen has for it"));
-}
-
-void refuse_packed(std::string_view text, const std::string& source) {
-  for (const Packed& packed : kPacked)
-    if (text.starts_with(packed.magic))
-      throw InputError(source,
-                       Problem{"", std::string("this file is ") + packed.what, "", packed.remedy});
 }
 
 void refuse_foreign_map(const Value& map, const std::string& source, uint32_t line) {

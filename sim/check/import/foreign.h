@@ -3,14 +3,10 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 
 #include "sim/check/history.h"
 
 namespace ordain::check {
-
-// Throws InputError for a packed or binary file, by its first bytes.
-void refuse_packed(std::string_view text, const std::string& source);
 
 // Throws InputError for a map that another tool writes where an event should be.
 void refuse_foreign_map(const Value& map, const std::string& source, uint32_t line);

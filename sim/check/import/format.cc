@@ -2,7 +2,6 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
-#include "sim/check/import/foreign.h"
 #include "sim/check/import/jepsen.h"
 #include "sim/check/import/jepsen_log.h"
 
@@ -105,7 +104,6 @@ History import_log(std::string_view text, const std::string& source, const Readi
 
 History import_history(std::string_view text, const std::string& source, Format format,
                        const Reading& reading) {
-  refuse_packed(text, source);
   switch (format) {
     case Format::Edn:
       return assemble(read_jepsen(text, source, FormReader::Dialect::Edn, reading), reading);

@@ -69,9 +69,6 @@ TEST(CheckShapes, SaysWhatToDoAboutWhatItCannotJudge) {
       "{:type :invoke :process 0 :f :write :value 1}\n"
       "{:type :ok :process 0 :f :write :value 1}\n";
   const Said table[] = {
-      {"gzip", "\x1F\x8B\x08", "refused", "gunzip -c FILE | ordain check -"},
-      {"UTF-16", "\xFF\xFE{", "refused", "iconv"},
-      {"Jepsen's binary file", "JEPSEN\x01", "refused", "history.edn beside it"},
       {"an old unreadable object", "{:type :info :process :nemesis :error #<Foo x>}", "refused",
        "put it in quotes"},
       {"a nameless operation", "{:type :invoke :process 0 :value 1}", "refused", "read, write"},

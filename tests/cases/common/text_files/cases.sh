@@ -62,18 +62,20 @@ case_pipe_named_twice() {
   grep -q '^café.4$' out/part-*
 }
 
-# A file that is not UTF-8 or UTF-16 text is refused with its format or line.
-case_other_formats_are_named() {
+# A file that is not text is refused with its line.
+case_other_formats_are_refused() {
   refused() {
     exits 2 "$ORDAIN" run count.json --input text=bad
     grep -q "bad: .*$1" stderr || fail "$(<stderr)"
   }
   printf 'one\r\ncaf\xe9 au lait\r\n' >bad
-  refused 'line 2: .*0xe9.*Windows-1252'
-  iconv -f UTF-8 -t UTF-32 words.txt >bad
-  refused UTF-32
-  tar -czf bad words.txt
-  refused 'tar archive'
+  refused 'line 2: this is not UTF-8 text'
+  iconv -f UTF-8 -t UTF-16LE words.txt >bad
+  refused 'line 1: this is not UTF-8 text'
+  tar -czf bad stale.log
+  refused 'line 1: this is not UTF-8 text'
+  exits 2 "$ORDAIN" check bad
+  grep -q 'not UTF-8 text' stderr
   gzip -c words.txt >good
   head -c -9 good >bad
   refused truncated
