@@ -1,5 +1,7 @@
 #include "sim/program/file_damage.h"
 
+#include <fnmatch.h>
+
 #include <algorithm>
 #include <iterator>
 #include <map>
@@ -11,25 +13,6 @@
 
 namespace ordain::hosting {
 namespace {
-
-bool matches_whole(std::string_view pattern, std::string_view text) {
-  size_t next = 0, star = std::string_view::npos, end_of_star = 0;
-  for (size_t at = 0; at < text.size();) {
-    if (next < pattern.size() && pattern[next] == '*') {
-      star = next++;
-      end_of_star = at;
-    } else if (next < pattern.size() && (pattern[next] == '?' || pattern[next] == text[at])) {
-      ++next;
-      ++at;
-    } else if (star != std::string_view::npos) {
-      next = star + 1;
-      at = ++end_of_star;
-    } else {
-      return false;
-    }
-  }
-  return pattern.find_first_not_of('*', next) == std::string_view::npos;
-}
 
 // Samples places in the file's data, because most of a preallocated log is zeros.
 struct DamagedFile {
@@ -82,7 +65,12 @@ struct DamagedFile {
 }  // namespace
 
 bool matches_file_pattern(std::string_view pattern, std::string_view path) {
-  return matches_whole(pattern, path) || matches_whole(pattern, path.substr(path.rfind('/') + 1));
+  std::string glob;
+  for (const char c : pattern) glob += c == '[' ? "[[]" : std::string(1, c);  // not a set
+  const auto matches = [&](std::string_view text) {
+    return fnmatch(glob.c_str(), std::string(text).c_str(), FNM_NOESCAPE) == 0;
+  };
+  return matches(path) || matches(path.substr(path.rfind('/') + 1));
 }
 
 // The file with the lowest key is chosen, so that the choice survives the shrinking of a run.

@@ -76,6 +76,7 @@ const std::vector<Library>& libraries() {
       {"nlohmann/", {"sim/scenario/", "sim/explore/", "tools/", "protocols/maelstrom/message.cc"}},
       {"xxhash.h", {"sim/base/"}},
       {"utf8.h", {"sim/base/"}},
+      {"fnmatch.h", {"sim/program/file_damage.cc", "tools/"}},
       {"zlib.h", {"tools/process/gunzip.cc"}},
       {"archive", {"tools/programs/"}},
       {"gtest/", {"tools/library/"}},
