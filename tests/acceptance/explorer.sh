@@ -8,7 +8,7 @@ one_file() {
   file=$(mktemp --suffix=.html) || return 1
   ./dev run scenarios/raft/leader_crash.json --quiet --trace "$file" >/dev/null || return 1
   echo "$(stat -c %s "$file") bytes"
-  [ "$(stat -c %s "$file")" -lt 2500000 ]
+  [ "$(stat -c %s "$file")" -lt 3800000 ]
   local status=$?
   rm "$file"
   return $status
@@ -23,7 +23,7 @@ fresh_failures() (
 
 line '--why shows a step in which the mutant acted' \
   ./dev bench mutants --causes "$(share 1000)" --jobs "$(nproc)"
-line 'a run as one file is smaller than 2.5 MB' one_file
+line 'a run as one file is smaller than 3.8 MB' one_file
 line 'in Chromium: every view of a newly shrunk failure of each mutant' fresh_failures
 full_line 'the core in the page makes the runs of the program' page_tests unit
 full_line 'in Chromium: steps, what-ifs, sharing, lessons, accessibility' page_tests browser

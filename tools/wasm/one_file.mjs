@@ -1,20 +1,13 @@
 // node one_file.mjs PAGE.html CORE.wasm OUT.html: the page with the core inside, for runs that are
-// one file (tools/cli/page_file.h puts the run in). The script and the core are compressed with LZMA.
-import {execFileSync} from 'node:child_process';
+// one file (tools/cli/page_file.h puts the run in). The script and the core are compressed with gzip.
 import {readFileSync, writeFileSync} from 'node:fs';
 import {createRequire} from 'node:module';
-import {encode} from '../explorer/web/src/core/base85.js';
+import {gzipSync} from 'node:zlib';
 
 const [page, core, out] = process.argv.slice(2);
 
-function lzma(bytes) {
-  const packed = execFileSync('xz', ['--format=lzma', '--lzma1=preset=9e,pb=0', '--stdout'], {input: bytes, maxBuffer: 1 << 28});
-  packed.writeBigUInt64LE(BigInt(bytes.length), 5); // xz does not say; unlzma.ts wants to know
-  return packed;
-}
-
 const element = (id, bytes) =>
-  `<script type="application/octet-stream" id="${id}">${encode(bytes)}</script>\n`;
+  `<script type="application/octet-stream" id="${id}">${gzipSync(bytes, {level: 9}).toString('base64')}</script>\n`;
 
 const fromWeb = createRequire(new URL('../explorer/web/', import.meta.url));
 const [unpack] = fromWeb('esbuild').buildSync({
@@ -28,5 +21,5 @@ const [whole, script] = html.match(/<script type="module"[^>]*>([^]*?)<\/script>
 const [styles, css] = html.replace(whole, '').match(/<style[^>]*>([^]*?)<\/style>/);
 const unstarted = css.match(/[^{}]*#unstarted\{[^}]*\}|@keyframes unstarted\{.*?\}\}/g).join('');
 const styled = `(document.adoptedStyleSheets = [new CSSStyleSheet()])[0].replaceSync(${JSON.stringify(css)});\n${script}`;
-const inside = element('ordain-core', lzma(readFileSync(core))) + element('ordain-page', lzma(Buffer.from(styled)));
+const inside = element('ordain-core', readFileSync(core)) + element('ordain-page', styled);
 writeFileSync(out, html.replace(styles, () => `<style>${unstarted}</style>`).replace(whole, () => inside + start));

@@ -1,11 +1,10 @@
 // Cores for a page: each is a worker with one open run (protocol.ts, `Core`).
-import {decode} from './base85';
 import {parseAnswer} from './core_error';
+import {inlinedBytes} from './inlined';
 import type {Columns} from './protocol';
 import type {Answer, Core, Question} from './questions';
 import {RecordedCore, recordingInPage} from './recorded_core';
 import {isServed, ServedCore} from './served_core';
-import {unlzma} from './unlzma';
 import type {FromWorker, ToWorker} from './worker';
 
 // Compiled once, whatever the number of workers.
@@ -24,7 +23,7 @@ export async function startCore(): Promise<Core> {
 // way that asks nothing of whoever serves it, and is compiled as it comes.
 async function compileCore(): Promise<WebAssembly.Module> {
   const inlined = document.getElementById('ordain-core');
-  if (inlined) return WebAssembly.compile(unlzma(decode(inlined.textContent!)));
+  if (inlined) return WebAssembly.compile(await inlinedBytes(inlined));
   const answer = await fetch(new URL('ordain_core.bin', document.baseURI));
   if (!answer.ok) throw new Error(`the simulator could not be loaded: ${answer.url} gives ${answer.status}`);
   const unpacked = answer.body!.pipeThrough(new DecompressionStream('gzip'));

@@ -1,6 +1,5 @@
 // Unpacks the script of a page that is one file, and runs it. tools/wasm/one_file.mjs bundles this.
-import {decode} from './base85';
-import {unlzma} from './unlzma';
+import {inlinedBytes} from './inlined';
 
-const script = unlzma(decode(document.getElementById('ordain-page')!.textContent!));
-void import(URL.createObjectURL(new Blob([script], {type: 'text/javascript'})));
+void inlinedBytes(document.getElementById('ordain-page')!)
+  .then(script => import(URL.createObjectURL(new Blob([script], {type: 'text/javascript'}))));
