@@ -63,6 +63,7 @@ struct Library {
 
 const std::vector<Library>& libraries() {
   static const std::vector<Library> table{
+      {"boost/archive", {"tools/explorer/server/course.cc"}},
       {"boost/asio", {"tools/explorer/", "tools/live/"}},
       {"boost/beast", {"tools/explorer/"}},
       {"boost/core/demangle", {"tools/programs/runner/code/source_map.cc"}},

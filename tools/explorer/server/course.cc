@@ -1,5 +1,7 @@
 #include "tools/explorer/server/course.h"
 
+#include <boost/archive/iterators/base64_from_binary.hpp>
+#include <boost/archive/iterators/transform_width.hpp>
 #include <filesystem>
 #include <set>
 #include <utility>
@@ -8,6 +10,8 @@
 #include "sim/base/json_writer.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/explorer/lesson/lesson.h"
+#include "tools/explorer/server/public_files.h"
+#include "tools/explorer/server/site.h"
 #include "tools/files/file_kinds.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/read_file.h"
@@ -25,6 +29,13 @@ std::string published_text(const Folder& folder, const std::string& file) {
   } catch (const InputError&) {
     return folder.read(file).value_or("");
   }
+}
+
+std::string data_url(const std::string& file, const std::string& bytes) {
+  namespace iterators = boost::archive::iterators;
+  using Base64 = iterators::base64_from_binary<iterators::transform_width<const char*, 6, 8>>;
+  return "data:" + type_of(file) + ";base64," +
+         std::string(Base64(bytes.data()), Base64(bytes.data() + bytes.size()));
 }
 
 std::map<std::string, Lesson> lessons_in(const Course& course) {
@@ -142,7 +153,7 @@ std::string course_page(std::string empty_page, const Course& course) {
   for (const auto& [file, text] : course.files) {
     out.begin_object();
     out.field("file", file);
-    out.field("text", text);
+    out.field("text", is_image_file(file) ? data_url(file, text) : text);
     out.end_object();
   }
   out.end_array();

@@ -7,6 +7,7 @@
 #include "sim/base/error.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/explorer/server/folder.h"
+#include "tools/explorer/server/site.h"
 
 namespace ordain::explorer {
 namespace {
@@ -35,6 +36,8 @@ bool resembles_lesson(const std::string& text) {
          text.find("```json run") != std::string::npos;
 }
 
+bool is_image_file(const std::string& path) { return type_of(path).starts_with("image/"); }
+
 std::vector<std::string> linked_documents(const std::string& file, const std::string& text) {
   constexpr size_t kLongestTarget = 1000;
   const std::filesystem::path folder = std::filesystem::path(file).parent_path();
@@ -42,7 +45,7 @@ std::vector<std::string> linked_documents(const std::string& file, const std::st
   for (size_t at = 0; (at = text.find("](", at)) != std::string::npos;) {
     std::string target = text.substr(at += 2, kLongestTarget);
     target.resize(std::min(target.find_first_of(")# \n"), target.size()));
-    if (!target.ends_with(".md")) continue;
+    if (!target.ends_with(".md") && !is_image_file(target)) continue;
     const auto path = path_of("/" + (folder / target).lexically_normal().string());
     if (path) out.push_back(*path);
   }

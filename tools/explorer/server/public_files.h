@@ -11,7 +11,10 @@ namespace ordain::explorer {
 bool resembles_scenario(const std::string& text);
 bool resembles_lesson(const std::string& text);
 
-// Returns the Markdown files that the document `file` links to. Paths are relative to the folder.
+bool is_image_file(const std::string& path);
+
+// Returns the Markdown files and images that the document `file` links to. Paths are relative to
+// the folder.
 std::vector<std::string> linked_documents(const std::string& file, const std::string& text);
 
 }  // namespace ordain::explorer

@@ -1,6 +1,7 @@
 #include "tools/explorer/server/shelf.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "sim/base/error.h"
 #include "sim/base/json_writer.h"
@@ -139,6 +140,7 @@ std::set<std::string> Shelf::documents(const std::vector<std::string>& candidate
   while (!pending.empty()) {
     const std::string file = std::move(pending.back());
     pending.pop_back();
+    if (is_image_file(file) && folder_.read(file)) out.insert(file);
     if (!std::binary_search(candidates.begin(), candidates.end(), file)) continue;
     if (!out.insert(file).second) continue;
     for (std::string& linked : linked_documents(file, text_or_empty(folder_, file))) {
@@ -155,10 +157,13 @@ std::vector<std::string> Shelf::files() const {
     return is_scenario_file(file) ? !resembles_scenario(text_or_empty(folder_, file))
                                   : !texts.contains(file);
   });
+  std::copy_if(texts.begin(), texts.end(), std::back_inserter(out), is_image_file);
+  std::sort(out.begin(), out.end());
   return out;
 }
 
 std::optional<std::string> Shelf::read(const std::string& file) const {
+  if (is_image_file(file) && documents(candidates()).contains(file)) return folder_.read(file);
   if (!file.ends_with(".json") && !file.ends_with(".md")) return std::nullopt;
   if (!only_file_.empty() && file != only_file_ && !saved_.contains(file)) return std::nullopt;
   std::optional<std::string> text = this->text(file);

@@ -25,7 +25,7 @@ class Shelf {
   // Of each scenario: file, name, about, protocol and what it expects, as a JSON list.
   std::string index(const std::function<bool(const std::string& file)>& is_wanted = {});
   // Returns the published files, sorted: scenarios, lessons, the lessons' README.md and
-  // TEACHING.md, and the documents that these link to.
+  // TEACHING.md, and the documents and images that these link to.
   std::vector<std::string> files() const;
   // Like Folder::read_text(), but returns nothing for a file that is not published.
   std::optional<std::string> read(const std::string& file) const;

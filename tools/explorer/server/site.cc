@@ -64,9 +64,13 @@ std::string type_of(const std::string& path) {
       {"json", kJson},
       {"svg", "image/svg+xml"},
       {"png", "image/png"},
+      {"jpg", "image/jpeg"},
+      {"jpeg", "image/jpeg"},
+      {"gif", "image/gif"},
+      {"webp", "image/webp"},
       {"woff2", "font/woff2"},
   };
-  const auto found = types.find(path.substr(path.rfind('.') + 1));
+  const auto found = types.find(lower_case(path.substr(path.rfind('.') + 1)));
   return found == types.end() ? "application/octet-stream" : found->second;
 }
 

@@ -99,6 +99,14 @@ export class Library {
     if (!answer?.ok) throw {error: `file "${file}" not found`};
     return {file, text: await answer.text(), version: answer.headers.get('ETag') ?? ''};
   }
+  // As a data URL, which is also its text inside a page. A missing image has none.
+  async image(file: string): Promise<string | undefined> {
+    if (this.inside) return this.inside.scenarios.find(s => s.file === file)?.text;
+    const answer = await fetch(placeOf(file)).catch(() => null), reader = new FileReader();
+    if (!answer?.ok) return undefined;
+    reader.readAsDataURL(await answer.blob());
+    return new Promise(done => (reader.onloadend = () => done(reader.result as string)));
+  }
   // The name under which the editor offers to save a file, and the file that a name stands for.
   nameToSave(file: string): string {
     const name = file.replace(kOutside, '');

@@ -21,16 +21,24 @@ export async function lessonsOf(library: Library): Promise<LessonEntry[]> {
 
 // "../raft/x.json", as a lesson's folder sees it, is "raft/x.json" for the library.
 export function resolve(path: string, folder: string): string {
-  return decodeURIComponent(new URL(path, `file:///${folder}`).pathname.slice(1));
+  try {
+    return decodeURIComponent(new URL(path, `file:///${folder}`).pathname.slice(1));
+  } catch {
+    return path; // malformed, so no file has it
+  }
 }
 
 // Whether a link points above the library's folder, where the page cannot follow it.
 export const leavesLibrary = (path: string, folder: string) =>
   path.startsWith('../') && !resolve(path, `library/${folder}`).startsWith('library/');
 
-// Documents begin with a capital, as README.md does; the other texts are lessons.
-export function hrefOf(path: string, folder: string): string {
-  if (/^([a-z]+:|#)/.test(path)) return path;
+export const isRelative = (path: string) => !/^([^/]*:|\/\/)/.test(path);
+
+// Documents begin with a capital, as README.md does; the other texts are lessons. An address of any
+// other scheme could run a script, and leads nowhere.
+export function hrefOf(path: string, folder: string): string | undefined {
+  if (/^(https?:|mailto:|#)/i.test(path)) return path;
+  if (!isRelative(path)) return undefined;
   const file = resolve(path, folder), name = file.slice(file.lastIndexOf('/') + 1);
   if (file.endsWith('.json')) return writeAddress('run', {scenario: file});
   return writeAddress(/^[A-Z]/.test(name) ? 'read' : 'lesson', {file});

@@ -1,57 +1,69 @@
-<!-- A Markdown text. Links to other documents and lessons lead to their pages. -->
+<!-- A Markdown text. Links to other documents and lessons lead to their pages. HTML stays text. -->
 <script lang="ts">
-  import {blocks, type Inline} from '../model/markdown';
-  import {hrefOf, leavesLibrary} from '../model/shelf';
+  import {Lexer, type MarkedToken, type Token} from 'marked';
+  import {getContext} from 'svelte';
+  import {Library} from '../model/library';
+  import {hrefOf, isRelative, leavesLibrary, resolve} from '../model/shelf';
 
   const {text, folder = ''}: {text: string; folder?: string} = $props();
+  const library = getContext<Library>(Library);
+
+  // The lexer leaves character references, such as `&le;`, to the browser.
+  const decoded = (words: string) =>
+    words.replace(/&#?\w+;/g, one => new DOMParser().parseFromString(`<p>${one}`, 'text/html').body.textContent);
 </script>
 
-{#snippet words(parts: Inline[])}
-  {#each parts as part, i (i)}
-    {#if part.kind === 'strong'}<strong>{part.text}</strong>
-    {:else if part.kind === 'em'}<em>{part.text}</em>
-    {:else if part.kind === 'code'}<code>{part.text}</code>
-    {:else if part.kind === 'link' && leavesLibrary(part.href, folder)}{part.text} (<code>{part.href.replaceAll('../', '')}</code>)
-    {:else if part.kind === 'link'}<a href={hrefOf(part.href, folder)}>{part.text}</a>
-    {:else}{part.text}{/if}
-  {/each}
-{/snippet}
-
-<div class="prose">
-  {#each blocks(text) as block, i (i)}
-    {#if block.kind === 'heading'}
-      <svelte:element this={`h${Math.min(6, block.level)}`}>{@render words(block.inline)}</svelte:element>
-    {:else if block.kind === 'paragraph'}
-      <p>{@render words(block.inline)}</p>
-    {:else if block.kind === 'list'}
-      <svelte:element this={block.ordered ? 'ol' : 'ul'}>
-        {#each block.items as item, k (k)}<li>{@render words(item)}</li>{/each}
+{#snippet nodes(tokens: Token[])}
+  {#each tokens as MarkedToken[] as token, i (i)}
+    {#if token.type === 'heading'}<svelte:element this={`h${token.depth}`}>{@render nodes(token.tokens)}</svelte:element>
+    {:else if token.type === 'paragraph'}<p>{@render nodes(token.tokens)}</p>
+    {:else if token.type === 'blockquote' || token.type === 'strong' || token.type === 'em' || token.type === 'del'}
+      <svelte:element this={token.type}>{@render nodes(token.tokens)}</svelte:element>
+    {:else if token.type === 'hr' || token.type === 'br'}<svelte:element this={token.type} />
+    {:else if token.type === 'list'}
+      <svelte:element this={token.ordered ? 'ol' : 'ul'} start={token.start === '' ? undefined : token.start}>
+        {#each token.items as item, k (k)}
+          <li>{#if item.task}{item.checked ? '☑ ' : '☐ '}{/if}{@render nodes(item.tokens)}</li>
+        {/each}
       </svelte:element>
-    {:else if block.kind === 'code'}
+    {:else if token.type === 'code'}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <pre tabindex="0"><code>{block.text}</code></pre>
-    {:else}
+      <pre tabindex="0"><code>{token.text}</code></pre>
+    {:else if token.type === 'table'}
       <div class="table">
         <table>
-          {#if block.head.some(cell => cell.length)}
-            <thead><tr>{#each block.head as cell, k (k)}<th scope="col">{@render words(cell)}</th>{/each}</tr></thead>
+          {#if token.header.some(cell => cell.text)}
+            <thead><tr>{#each token.header as cell, k (k)}<th scope="col" style:text-align={cell.align}>{@render nodes(cell.tokens)}</th>{/each}</tr></thead>
           {/if}
           <tbody>
-            {#each block.rows as row, r (r)}
-              <tr>{#each row as cell, k (k)}<td>{@render words(cell)}</td>{/each}</tr>
+            {#each token.rows as row, r (r)}
+              <tr>{#each row as cell, k (k)}<td style:text-align={cell.align}>{@render nodes(cell.tokens)}</td>{/each}</tr>
             {/each}
           </tbody>
         </table>
       </div>
-    {/if}
+    {:else if token.type === 'codespan'}<code>{token.text}</code>
+    {:else if token.type === 'link' && leavesLibrary(token.href, folder)}{@render nodes(token.tokens)} (<code>{token.href.replaceAll('../', '')}</code>)
+    {:else if token.type === 'link'}<a href={hrefOf(decoded(token.href), folder)} title={token.title}>{@render nodes(token.tokens)}</a>
+    {:else if token.type === 'image' && !isRelative(token.href)}<a href={hrefOf(token.href, folder)}>{token.text || token.href}</a>
+    {:else if token.type === 'image'}
+      {#await library.image(resolve(token.href, folder)) then src}<img {src} alt={token.text} title={token.title}>{/await}
+    {:else if token.type === 'html' && token.block}<p>{token.text}</p>
+    {:else if token.type === 'html' || token.type === 'escape'}{token.text}
+    {:else if token.type === 'text' && token.tokens}{@render nodes(token.tokens)}
+    {:else if token.type === 'text'}{decoded(token.text)}{/if}
   {/each}
-</div>
+{/snippet}
+
+<div class="prose">{@render nodes(Lexer.lex(text))}</div>
 
 <style>
-  .prose > :global(* + *) { margin-top: 0.7em; }
+  .prose > :global(* + *), .prose :global(:is(blockquote, li) > * + :is(p, pre, blockquote)) { margin-top: 0.7em; }
   .prose :global(:is(ul, ol)) { padding-left: 1.4em; }
-  .prose :global(li + li) { margin-top: 0.35em; }
-  strong { font-weight: 620; color: var(--ink); }
+  .prose :global(:is(li + li, li > ul, li > ol)) { margin-top: 0.35em; }
+  .prose :global(blockquote) { margin-inline: 0; padding-left: 1em; border-left: 3px solid var(--line); }
+  img { max-width: 100%; }
+  .prose :global(strong) { font-weight: 620; color: var(--ink); }
   a { text-underline-offset: 3px; }
   code { font: 0.9em/1.5 var(--mono); color: var(--ink); }
   pre { padding: 12px 14px; background: var(--sunken); border-radius: 8px; overflow-x: auto; }
