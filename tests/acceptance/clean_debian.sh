@@ -39,7 +39,8 @@ ordain --version
 ordain run raft --seed 7 --quiet
 ordain list scenarios --format json | grep -c '"path"' | sed 's/$/ scenarios/'
 [ ! -e /usr/share/ordain/page ] || ordain serve --write site
-quietly apt-get install -y --no-install-recommends g++ cmake make libboost1.81-dev libgtest-dev python3
+quietly apt-get install -y --no-install-recommends g++ cmake make libboost1.81-dev zlib1g-dev \
+  libarchive-dev libgtest-dev python3
 cd /usr/share/doc/ordain/tests/consumer # its tests name the package's examples by relative paths
 quietly cmake -B build -D CMAKE_BUILD_TYPE=Release
 quietly cmake --build build -j2
