@@ -96,16 +96,6 @@ Value action_entries(const Registry& registry) {
   });
 }
 
-// Returns the row's subjects if its word has another meaning for the others, or else nothing.
-std::string subjects_of_meaning(const NamedFault& row) {
-  if (std::ranges::count(named_faults(), row.name, &NamedFault::name) == 1) return "";
-  std::vector<std::string> subjects;
-  if (row.applies_to(TestSubject::protocol)) subjects.emplace_back("protocols");
-  if (row.applies_to(TestSubject::workload)) subjects.emplace_back("--bin");
-  if (row.applies_to(TestSubject::cluster)) subjects.emplace_back("--cluster");
-  return join(subjects, " and ");
-}
-
 // Returns the kind's own word for --faults, and those of its special cases.
 std::vector<std::string> option_words_of(const FaultRow& kind) {
   std::vector<std::string> out;
@@ -123,18 +113,8 @@ Value faults(const Registry&) {
   Value out = Value::array();
   for (const FaultRow& kind : fault_rows()) {
     const ActionText& fault = kind.text;
-    std::vector<std::string> words;
-    Value subjects = Value::object();
-    for (const NamedFault& row : named_faults()) {
-      if (row.action != fault.name) continue;
-      words.emplace_back(row.name);
-      const std::string only = subjects_of_meaning(row);
-      if (!only.empty()) subjects.set(words.back(), Value::string(only));
-    }
     out.items.push_back(entry(std::string(fault.name), std::string(fault.about))
-                            .with("faults", Value::strings(option_words_of(kind)))
-                            .with("nemesis", Value::strings(words))
-                            .with("nemesis_for", subjects));
+                            .with("faults", Value::strings(option_words_of(kind))));
   }
   return out;
 }

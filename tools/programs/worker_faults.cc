@@ -65,7 +65,7 @@ bool reaches_workers(const Action& action) {
 }  // namespace
 
 std::vector<std::string> worker_faults_among(const std::vector<std::string>& words) {
-  const FaultSelection faults(words, TestSubject::cluster);
+  const FaultSelection faults(words, TestSubject::cluster, {}, FaultOption::faults);
   std::vector<std::string> out;
   for (const SelectedFault& fault : faults.all()) {
     if (applies_to_workers(fault)) out.push_back(fault.word);

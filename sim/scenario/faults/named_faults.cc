@@ -240,7 +240,8 @@ std::vector<std::string> faults_not_among(const std::vector<Action>& injected,
     if (row.kind == NemesisKind::upgrade || row.kind == NemesisKind::admin) continue;
     if (row.kind == NemesisKind::partition && nodes.servers().size() < 2) continue;
     const auto injects = [&](const Action& action) { return row.is_injected_by(action); };
-    if (std::none_of(injected.begin(), injected.end(), injects)) out.emplace_back(row.name);
+    if (std::none_of(injected.begin(), injected.end(), injects))
+      out.push_back(word_for_kind(row.kind));
   }
   return out;
 }

@@ -11,7 +11,6 @@
 #include "sim/explore/counterexample/fault_needs.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/fault_effects.h"
-#include "sim/scenario/faults/named_faults.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/files/folder_lock.h"
 #include "tools/files/read_file.h"
@@ -189,8 +188,7 @@ std::string coverage_cards(const Scenario& scenario, const ScenarioOutcome& outc
   const std::string injected = fault_rows(scenario, evidence, faults, unit, missed);
   for (const std::string& name : never_counted(outcome.probes)) missed += index_row(name, "probe");
   for (const std::string& name : scope.untried)
-    missed += index_row("--faults " + FaultSelection({name}, TestSubject::cluster).exact_words()[0],
-                        "not tried");
+    missed += index_row("--faults " + name, "not tried");
   std::string totals = count(outcome.runs, "run") + " and " + count(outcome.events, "event") + ".";
   if (evidence.invoked > 0) {
     totals += " " + std::to_string(evidence.ok) + " of " + count(evidence.invoked, "operation") +

@@ -45,19 +45,19 @@ case_auto() { # slow
   . ./setup.sh
   probe 0 --nemesis auto --runs 4 --format json
   holds 'set(r["untried_faults"]) & {"pause", "delay", "reset", "stall", "partition",
-    "process-kill", "power-loss"} == {"process-kill", "power-loss"}'
+    "kill", "crash"} == {"kill", "crash"}'
   probe 0 --nemesis delay
   grep -qE '^not tried +kill' stdout
   sed -i 's/"startup"/"nemesis": ["power-loss"], &/' cluster.json
   probe 0 --nemesis auto --runs 4 --format json
-  holds '"power-loss" not in r["untried_faults"]'
+  holds '"crash" not in r["untried_faults"]'
 }
 
 # A seed has all or none of the sampled rules of one kind.
 case_share_of_runs() {
   rule='{"at": "10ms", "pause": "n1", "for": "1ms", "share_of_runs": "50%"}'
   for seed in {1..8}; do
-    exits 0 "$ORDAIN" run raft --nemesis none --seed "$seed" --set /duration=1s \
+    exits 0 "$ORDAIN" run raft --faults none --seed "$seed" --set /duration=1s \
       --set "/faults=[$rule, ${rule/10ms/20ms}]" --format json
     value 'r["faults"].get("pause", 0)'
   done | sort -u | xargs | grep -x '0 2'
@@ -73,13 +73,11 @@ case_refusals() {
   grep -q 'only to programs' stderr
 }
 
-# `list faults` shows the words of --faults, and its JSON also has each meaning of --nemesis.
+# `list faults` shows the words of --faults.
 case_listed_words() {
   exits 0 "$ORDAIN" list faults --long
   tr '\n' '~' <stdout | sed 's/~  */ /g' | tr '~' '\n' >rows
   grep -q '^drop .*--faults drop, loss' rows
   grep -q '^link .*--faults link, corrupt' rows
   ! grep nemesis rows || fail 'the list has two vocabularies'
-  exits 0 "$ORDAIN" list faults --format json
-  grep -q '"nemesis": *\[ *"kill", *"process-kill"' stdout
 }

@@ -8,7 +8,6 @@
 #include "sim/disk/disk_effect.h"
 #include "sim/explore/campaign/seed_token.h"
 #include "sim/run/export/event_text.h"
-#include "sim/scenario/faults/named_faults.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/reports/failure_report.h"
 #include "tools/cli/reports/fault_words.h"
@@ -181,8 +180,7 @@ std::string workload_lines(const programs::TestRun& test, const Palette& palette
 std::string untried_lines(const std::vector<std::string>& faults, const Groups& nodes,
                           const Palette& palette) {
   std::string out;
-  const std::vector<std::string> words = FaultSelection(faults, nodes.subject()).exact_words();
-  if (!faults.empty()) out = labelled(palette, "not tried", join(words, ", ") + " (see --faults)");
+  if (!faults.empty()) out = labelled(palette, "not tried", join(faults, ", ") + " (see --faults)");
   if (!nodes.is_cluster_file() || nodes.servers().size() > 1 || nodes.clients().empty()) return out;
   return out + labelled(palette, "note",
                         "--faults cannot partition a single node; if " +
