@@ -464,10 +464,7 @@ void add_nemesis(Value& scenario, const Nemesis& nemesis) {
   add_named_faults(scenario, nemesis, rules);
   if (nemesis.faults.has(NemesisKind::automatic)) {
     std::vector<std::string> words = faults_of_auto(nemesis, rules);
-    std::erase_if(words, [&](const std::string& word) {
-      if (!nemesis.faults.is_exact()) return nemesis.faults.has_word(word);
-      return nemesis.faults.has(FaultSelection({word}, TestSubject::cluster).all()[0].row->kind);
-    });
+    std::erase_if(words, [&](const std::string& word) { return nemesis.faults.has_word(word); });
     Nemesis sampled = nemesis;
     sampled.faults = {words,
                       nemesis.cluster != nullptr ? TestSubject::cluster : TestSubject::workload};

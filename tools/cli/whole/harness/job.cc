@@ -7,7 +7,9 @@
 
 #include "protocols/cluster/jobs/interference.h"
 #include "sim/base/error.h"
+#include "sim/base/quirks/scenarios.h"
 #include "sim/base/strings.h"
+#include "sim/base/text.h"
 #include "sim/explore/campaign/seed_token.h"
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/lone_command.h"
@@ -172,6 +174,11 @@ CommandLine TestJob::scenario_command() const {
   CommandLine out = suggested_command(registry, "test");
   for (const std::string& flag : command.scenario_flags) {
     if (!command.has(flag)) continue;
+    if (flag == "--nemesis" && !scenario_.rules().has(quirk::kills_unlike_maelstrom)) {
+      const auto faults = programs::selected_faults(plan_.flags, cluster ? &*cluster : nullptr);
+      if (!faults.all().empty()) out = out.with("--faults", join(faults.exact_words(), ","));
+      continue;
+    }
     for (const std::string& value : command.given.at(flag)) out = out.with(flag, value);
   }
   return out;
@@ -202,7 +209,7 @@ report::TestScope TestJob::scope_of(const Evidence& evidence,
 
 void TestJob::warn_of_named_faults(const Conclusion& conclusion) const {
   const programs::ClusterDefaults* file = cluster ? &*cluster : nullptr;
-  printer.warn(fault_warnings(registry, programs::selected_faults(command.flags, file), scenario_,
+  printer.warn(fault_warnings(registry, programs::selected_faults(plan_.flags, file), scenario_,
                               conclusion));
 }
 
