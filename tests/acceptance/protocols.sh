@@ -61,7 +61,7 @@ pbft_passes() {
 
 # pbft_violates SERVERS PROPERTY
 pbft_violates() {
-  "$ordain" fuzz pbft/swarm --set "nodes=$1" --nemesis byzantine=f+1 --runs 20000 --until-failure \
+  "$ordain" fuzz pbft/swarm --set "nodes=$1" --faults byzantine=f+1 --runs 20000 --until-failure \
     --set "/properties=[\"$2\"]" --no-shrink --out "$work/pbft" --format json >"$work/log"
   echo "$(json_value runs <"$work/log") runs"
   grep -q "\"property\": *\"$2\"" "$work/log"

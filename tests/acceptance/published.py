@@ -41,7 +41,7 @@ def read_entries(page):
         if not found:
             sys.exit(f'{page.name}: "{title}" needs commands in the form that --help describes')
         if "/faults" in found[0]:
-            sys.exit(f'{page.name}: "{title}" must leave its faults to --nemesis')
+            sys.exit(f'{page.name}: "{title}" must leave its faults to --faults')
         anomaly, _, fault = found[1].partition("; shrunk: ")
         yield Entry(title, anomaly, fault, shlex.split(found[2]), shlex.split(found[3] or ""))
 

@@ -12,11 +12,11 @@ for path in sys.argv[1:]:
         print(path)' scenarios/*/*.json)
 
 wrong_story_fails() {
-  "$ordain" fuzz raft/put_crash_get --set /events/2/expect=2 --nemesis auto "${options[@]}"
+  "$ordain" fuzz raft/put_crash_get --set /events/2/expect=2 --faults auto "${options[@]}"
   [ $? = 1 ]
 }
 
 line "${#stories[@]} stories pass under the default swarm" \
-  "$ordain" fuzz "${stories[@]}" --nemesis auto "${options[@]}"
+  "$ordain" fuzz "${stories[@]}" --faults auto "${options[@]}"
 line 'no strategy accuses them' "$ordain" fuzz "${stories[@]}" --strategy portfolio "${options[@]}"
 line 'a wrong expectation fails the campaign' wrong_story_fails

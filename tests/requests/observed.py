@@ -2,7 +2,7 @@
 import collections
 import math
 
-SYNONYMS = {'drop': 'loss', 'power-loss': 'crash', 'process-kill': 'kill'}
+SYNONYMS = {'drop': 'loss'}
 DROPS = {'loss': 'loss', 'partition': 'partition', 'checksum': 'corrupt'}
 DAMAGE = {'bit_rot': 'bitflip', 'torn_write': 'truncate', 'stall': 'disk', 'changed': 'disk',
           'lying_fsync': 'lying_fsync'}

@@ -18,9 +18,8 @@ import running
 from observed import SYNONYMS, Trace
 
 SYSTEMS = ['raft', 'paxos', '2pc', '3pc', 'hashing', 'sharding', 'mapreduce', 'spark']
-SHARED_WORDS = ['partition', 'pause', 'clock', 'loss', 'duplicate', 'slow', 'corrupt', 'power-loss',
-                'process-kill']
-WORDS = SHARED_WORDS + ['crash', 'kill', 'drop', 'delay', 'hold', 'wipe', 'link', 'disk', 'bitflip']
+WORDS = ['partition', 'pause', 'clock', 'loss', 'duplicate', 'slow', 'corrupt', 'crash', 'kill',
+         'drop', 'delay', 'hold', 'wipe', 'link', 'disk', 'bitflip']
 COMPARED = [('raft/leader_crash', 'raft'), ('raft/leader_crash', 'multi_paxos'),
             ('2pc/coordinator_crash', '2pc'), ('3pc/happy_path', '3pc'),
             ('2pc', '2pc'), ('2pc', '3pc'), ('raft', 'raft'), ('hashing', 'hashing')]
@@ -50,11 +49,9 @@ class Run:
 def generate(number):
     draw = random.Random(number)
     options = {'--seed': draw.randrange(1, 10**6)}
-    option = draw.choice(['--faults'] * 4 + ['--nemesis', None])
-    if option:
-        words = draw.sample(WORDS if option == '--faults' else SHARED_WORDS,
-                            draw.choice([0, 1, 1, 2, 3, 4]))
-        options[option] = ','.join({SYNONYMS.get(w, w): w for w in words}.values()) or 'none'
+    if draw.random() < 0.8:
+        words = draw.sample(WORDS, draw.choice([0, 1, 1, 2, 3, 4]))
+        options['--faults'] = ','.join({SYNONYMS.get(w, w): w for w in words}.values()) or 'none'
     for name, values in [('--nodes', [3, 4, 5, 6, 7]), ('--loss', ['0%', '3%', '10%', '25%']),
                          ('--delay', ['1ms', '7ms', '20ms']), ('--duration', ['1s', '2s', '4s'])]:
         if draw.random() < 0.4:
@@ -62,35 +59,33 @@ def generate(number):
     return SYSTEMS[number % len(SYSTEMS)], options
 
 
-def check_faults(run, option, options, counts):
-    words = [word for word in options[option].split(',') if word != 'none']
+def check_faults(run, options, counts):
+    words = [word for word in options['--faults'].split(',') if word != 'none']
     certain, possible = run.trace.faults()
     for word in words:
         is_met = SYNONYMS.get(word, word) in certain
-        counts[option, is_met] += 1
-        name = {'drop': 'loss', 'power-loss': 'crash', 'process-kill': 'kill'}.get(word, word)
+        counts['--faults', is_met] += 1
+        name = 'loss' if word == 'drop' else word
         if run.report['verdict'] == 'pass' and is_met == run.lacks(name):
             yield f'{word} took effect: {is_met}, but the report says otherwise'
-        if option == '--faults' and not is_met and run.status == 0:
+        if not is_met and run.status == 0:
             yield f'it passes without {word}'
-    added = (possible if option == '--faults' else certain) - {SYNONYMS.get(w, w) for w in words}
+    added = possible - {SYNONYMS.get(w, w) for w in words}
     if options.get('--loss', '0%') != '0%':
         added.discard('loss')
     if 'corrupt' in words:
         added.discard('link')  # a link fault raises the rate
-    if option == '--nemesis' and 'power-loss' in words:
-        added.discard('truncate')  # this option's power loss may tear a write
-    named = re.findall(option + r' also injected ([^:]*):', run.errors)
+    named = re.findall(r'--faults also injected ([^:]*):', run.errors)
     named = {SYNONYMS.get(word, word) for word in ', '.join(named).split(', ') if word}
-    if option == '--faults':  # a damaged server must be down, and may be unable to rejoin
-        named &= {'crash', 'kill', 'shutdown'} if {'wipe', 'bitflip'} & set(words) else set()
+    # A damaged server must be down, and may be unable to rejoin.
+    named &= {'crash', 'kill', 'shutdown'} if {'wipe', 'bitflip'} & set(words) else set()
     if added - named:
         yield f'it added {sorted(added - named)}'
 
 
 def check_settings(run, options, counts):
     trace = run.trace
-    words = options.get('--faults', options.get('--nemesis', 'auto')).split(',')
+    words = options.get('--faults', 'auto').split(',')
     changes_links = bool({'link', 'auto'} & set(words))  # with their own delays and losses
     checks = {
         '--nodes': trace.has_servers,
@@ -115,11 +110,11 @@ def check_command(program, number):
     run, counts, problems = Run(program, words), collections.Counter(), []
     if run.status not in (0, 1, 4):
         counts['refused'] += 1
-        if run.status != 2 or not re.search('--nemesis|--nodes', run.errors):
+        if run.status != 2 or '--nodes' not in run.errors:
             problems.append(f'status {run.status}: {run.errors}')
     else:
-        for option in options.keys() & {'--faults', '--nemesis'}:
-            problems += check_faults(run, option, options, counts)
+        if '--faults' in options:
+            problems += check_faults(run, options, counts)
         problems += check_settings(run, options, counts)
         again = Run(program, shlex.split(run.report['replay'])[1:], has_trace=False)
         if again.status != run.status or again.report['digest'] != run.report['digest']:
@@ -180,7 +175,7 @@ def main():
                     print(problem, flush=True)
     print(f'{options.commands} commands, {counts["refused"]} refused;',
           f'{counts["operations"]} operations recounted; {counts["problems"]} disagreements')
-    for name in ['--faults', '--nemesis', 'settings']:
+    for name in ['--faults', 'settings']:
         print(f'{name}: {counts[name, True]} requests met, {counts[name, False]} unmet')
     if counts['--faults', True] < max(1, 19 * counts['--faults', False]):
         sys.exit('--faults must meet 19 of 20 requests')

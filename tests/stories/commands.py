@@ -138,14 +138,14 @@ def faults(_, number, __):
     rules = [rule for each in [row, *source.sample(benign, source.choice([0, 0, 1, 2]))]
              for rule in fault_rules(source, subject, each)]
     limit = source.choice([[], [], [], ['--set', '/max_down=1']])
-    yield Command(['run', subject, '--nemesis', 'none', '--duration', '2s', '--seed', number,
+    yield Command(['run', subject, '--faults', 'none', '--duration', '2s', '--seed', number,
                    '--set', f'/faults={json.dumps(rules)}', '--set', '/limits/events=100000',
                    *limit, *SAVE])
 
 
 def system_options(source, system):
     nemeses = NEMESES + ['byzantine'] * 6 * (system == 'pbft')
-    options = [['--nemesis', source.choice(['auto', ','.join(source.sample(nemeses, 2))])],
+    options = [['--faults', source.choice(['auto', ','.join(source.sample(nemeses, 2))])],
                ['--loss', f'{source.randint(1, 20)}%'], ['--delay', f'{source.randint(1, 30)}ms'],
                ['--duration', f'{source.randint(1, 4)}s'], ['--set', '/buggify=20%'],
                ['--set', '/clocks/drift_ppm=[-1000,1000]']]
@@ -168,7 +168,7 @@ def systems(baseline, number, _):
                  if name_of(each).startswith(f'{system}/') and 'swarm' in each['name']]
     story = f'{system}/short_story' if system in SYSTEMS else 'pbft/normal_case'
     subject = pick([[system, *system_options(source, system)]] * 3 + [[pick(scenarios or [system])]]
-                   + [[story, '--nemesis', 'auto']] * has_story) + mutant
+                   + [[story, '--faults', 'auto']] * has_story) + mutant
     if verb == 'run':
         yield Command(['run', *subject, *seed, *SAVE])
     elif verb == 'runs':
@@ -188,7 +188,7 @@ def programs(_, number, __):
     """Tests released programs, which never change, under each of their faults in turn."""
     kind, nemesis = PROGRAM_TESTS[number % len(PROGRAM_TESTS)]
     mode = random.Random(f'programs {number}').choice(['correct', 'rewrite', 'retry_sync'])
-    words = ['test', '--nemesis', nemesis, '--seed', number + 1, '--no-store', '--no-shrink', *SAVE]
+    words = ['test', '--faults', nemesis, '--seed', number + 1, '--no-store', '--no-shrink', *SAVE]
     tested = ['--cluster', RELEASED / '0.8/programs', '--var', f'mode={mode}']
     if kind == 'bin':
         words += ['-w', 'g-set', '--node-count', 2, '--time-limit', 4, '--nemesis-interval', 1]

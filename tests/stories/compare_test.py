@@ -76,7 +76,7 @@ class Planted(unittest.TestCase):
 
 
 class Strict(unittest.TestCase):
-    RUN = 'run story.json --nemesis pause,bitflip --save-repro saved.json'
+    RUN = 'run story.json --faults pause,bitflip --save-repro saved.json'
     WITH_REAL_TIMES = ['fuzz story.json --runs 2 --jobs 1', 'run ping/happy --format json',
                        'fuzz story.json --runs 2 --jobs 1 --shard 0/1 --report shards/']
 

@@ -37,7 +37,7 @@ SHARDS = '; '.join(f'fuzz {CAMPAIGN} --jobs 1 --shard {k}/2 --report shards/' fo
 PACKAGE = 'package $old/more/lab/lab.json --secret-file secret --lang python'
 SUBMISSION = '$old/more/lab --submission $old/more/submissions/hw1_blue_node.py'
 SETTINGS = ['--nodes 5', '--loss 5%', '--delay 1ms..9ms', '--faults crash,partition',
-            '--nemesis pause,bitflip', '--set /buggify=20%']
+            '--faults pause,bitflip', '--set /buggify=20%']
 OUTPUTS = ['--trace t.ndjson', '--trace t.perfetto.json', '--trace t.shiviz.log', '--trace t.mmd',
            '--history h.edn', '--report r.html', '--html run.html', '--save-repro saved.json']
 
@@ -66,7 +66,7 @@ SUBCOMMANDS = {
                 'story.json --compare raft,multi_paxos --runs 2 --jobs 1 --format csv',
                 *(f'unmet.json {each}' for each in OUTPUTS))),
     'test': Subcommand(
-        [f'{TEST} --arg correct', f'{TEST} --arg rewrite --nemesis process-kill --runs 3',
+        [f'{TEST} --arg correct', f'{TEST} --arg rewrite --faults kill --runs 3',
          '--cluster $programs --var mode=correct --time-limit 2 --seed $seed',
          '--cluster $old/more/job --seed $seed', '--runs 5 -- sh flaky.sh', '-- sh -c "exit 3"',
          '--bin /usr/bin/false'],

@@ -247,11 +247,6 @@ FuzzOutcome fuzz(const Registry& registry, const std::vector<std::string>& paths
 LoadedCampaign load_campaign(const Registry& registry, const std::vector<std::string>& paths,
                              const ScenarioRequest& request, const std::vector<std::string>& inputs,
                              const CampaignOptions& options) try {
-  if (request.fault_option == FaultOption::nemesis && is_listed("kill", request.faults)) {
-    // The word's meaning depends on quirk::kills_unlike_maelstrom.
-    if (auto older = read_as_older(registry, paths, request, inputs, options))
-      return {std::move(*older)};
-  }
   LoadedCampaign out{read_scenarios(registry, paths, request, inputs, Decoding::text)};
   out.load_raw = [=, &registry] {
     return read_scenarios(registry, paths, request, inputs, Decoding::none);

@@ -200,10 +200,7 @@ Scenario load_for_seed(const Registry& registry, const std::string& path, Scenar
   const Value* network = main.tree.find("network");
   const bool has_old_links = token.rules.has(quirk::swarms_improve_links) && network != nullptr &&
                              has_value_from_option(*network);
-  const bool has_old_kills = token.rules.has(quirk::kills_unlike_maelstrom) &&
-                             request.fault_option == FaultOption::nemesis &&
-                             is_listed("kill", request.faults);
-  if (has_old_kills || (has_old_links && !belongs_to(token, main))) {
+  if (has_old_links && !belongs_to(token, main)) {
     request = with_rules(std::move(request), token.rules);
     main = load_request(registry, path, request, inputs);
   }

@@ -74,18 +74,10 @@ std::string no_effect(const Evidence& runs) {
                         : " had no effect in " + count(runs.runs, "run") + ": ";
 }
 
-// Returns the word under which a kind is observed. A C++ protocol's `--nemesis delay` has two
-// actions, which one entry counts together.
-constexpr const char* kLinkOrHold = "/link or hold";
-std::string observed_as(const NamedFault& row) {
-  return row.kind == NemesisKind::delay && row.action != row.name ? kLinkOrHold
-                                                                  : word_for_kind(row.kind);
-}
-
 std::map<std::string, uint64_t> observe_requests(const Scenario& sampled, const RunResult& result,
                                                  bool is_aimed) {
   std::map<std::string, uint64_t> out;
-  for (const NamedFault* row : sampled.requested.rows) out[kNamed + observed_as(*row)] = 1;
+  for (const NamedFault* row : sampled.requested.rows) out[kNamed + word_for_kind(row->kind)] = 1;
   if (sampled.requested.are_sampled && !out.empty()) out[kSampled] = 1;
   for (const FaultEffect& fault : written_faults(sampled, result)) {
     const std::string label = fault.pointer + " (" + fault.kind + ")";
@@ -95,36 +87,6 @@ std::map<std::string, uint64_t> observe_requests(const Scenario& sampled, const 
     if (!fault.why_idle.empty() && !fault.may_be_idle && !is_aimed)
       out[kIdle + label + "\n" + fault.why_idle] = 1;
   }
-  return out;
-}
-
-// Returns which rates of the network the scenario's author may have asked for.
-std::vector<std::string> written_rates(const Scenario& scenario) {
-  if (scenario.story || !scenario.faults.empty() || !scenario.overrides.empty() ||
-      !scenario.network.links.empty())
-    return {"loss", "duplicate", "corrupt", "link"};
-  const LinkConfig& link = scenario.network.all;
-  std::vector<std::string> out;
-  if (!link.loss.zero() || link.bursts.every.ns > 0 || link.queue > 0) out.emplace_back("loss");
-  if (!link.duplicate.zero()) out.emplace_back("duplicate");
-  if (!link.corrupt.zero()) out.emplace_back("corrupt");
-  if (has_long_tail(link)) out.emplace_back("link");
-  return out;
-}
-
-// Returns the kinds that --nemesis keeps of a swarm, or adds to a program's faults.
-std::vector<std::string> kept_by_nemesis(const FaultSelection& named, const Scenario& scenario) {
-  std::vector<std::string> out;
-  if (scenario.nodes.subject() != TestSubject::protocol) {
-    if (named.has(NemesisKind::disk_error)) out = {"crash", "kill"};
-    if (named.has(NemesisKind::delay)) out.emplace_back("duplicate");
-    return out;
-  }
-  out = {"loss", "duplicate", "corrupt", "link", "shutdown"};
-  for (const std::string& word : written_rates(scenario)) std::erase(out, word);
-  if (named.has(NemesisKind::delay)) std::erase(out, "link");
-  if (named.has(NemesisKind::slow)) out.emplace_back("disk");
-  if (scenario.disk.torn.zero()) out.emplace_back("truncate");
   return out;
 }
 
@@ -148,7 +110,6 @@ std::map<std::string, uint64_t> observe_fault_kinds(const Scenario& sampled,
     note("partition", has_programs && row.kind == FaultKind::partition && fault.changed);
     if (!took_effect(fault, row)) continue;
     note(row.kind == FaultKind::drop ? "loss" : row.text.name, true);
-    note(kLinkOrHold, row.kind == FaultKind::link || row.kind == FaultKind::hold);
     if (!has_programs) continue;
     for (const NamedFault& named : named_faults()) {
       if (named.matches != nullptr && named.matches(fault.action))
@@ -200,28 +161,20 @@ std::string idle_written_faults(const Evidence& runs, bool with_staged) {
 std::string idle_named_kinds(const Evidence& runs) {
   using namespace fault_account;
   std::vector<std::string> texts;
-  const auto check = [&](const std::string& observed, NemesisKind kind) {
-    if (!runs.fault_kinds.contains(kNamed + observed) || runs.fault_kinds.contains(observed))
-      return;
-    const std::string text =
-        "the fault " + word_for_kind(kind) + no_effect(runs) + unmet_reason(kind, runs);
-    if (!is_listed(text, texts)) texts.push_back(text);
-  };
   for (size_t i = 0; i <= static_cast<size_t>(NemesisKind::thread_switch); ++i) {
     const auto kind = static_cast<NemesisKind>(i);
-    if (kind != NemesisKind::automatic && kind != NemesisKind::none)
-      check(word_for_kind(kind), kind);
+    const std::string word = word_for_kind(kind);
+    if (runs.fault_kinds.contains(kNamed + word) && !runs.fault_kinds.contains(word))
+      texts.push_back("the fault " + word + no_effect(runs) + unmet_reason(kind, runs));
   }
-  check(kLinkOrHold, NemesisKind::delay);
   return texts.empty() ? "" : join(texts, "; ") + "; try more or longer runs, or other faults";
 }
 
 std::string added_faults_warning(const FaultSelection& named, const Scenario& scenario,
                                  const Evidence& runs) {
-  if (named.all().empty() || named.has(NemesisKind::automatic)) return "";
+  if (!named.is_exact() || named.has(NemesisKind::automatic)) return "";
   std::vector<std::string> added;
-  std::string reason = "unlike --faults, it does not rule out other faults";
-  if (!named.is_exact()) added = fault_account::kept_by_nemesis(named, scenario);
+  std::string reason;
   for (const SelectedFault& fault : named.all()) {
     const NemesisKind stop = needed_stop(fault.row->kind, scenario.nodes.subject());
     if (stop == NemesisKind::none || named.has(stop) || is_listed(word_for_kind(stop), added))
@@ -229,16 +182,15 @@ std::string added_faults_warning(const FaultSelection& named, const Scenario& sc
     added.push_back(word_for_kind(stop));
     if (added.size() == 1) reason = fault.word + " needs a restart";
   }
-  if (named.is_exact() && runs.fault_kinds.contains("shutdown") &&
+  if (runs.fault_kinds.contains("shutdown") &&
       named.has_any({NemesisKind::wipe, NemesisKind::bitflip, NemesisKind::truncate,
                      NemesisKind::disk_full, NemesisKind::byzantine})) {
     reason = (added.empty() ? "" : reason + ", and ") +
              "the liveness check stops damaged and Byzantine servers";
     added.emplace_back("shutdown");
   }
-  for (const SelectedFault& fault : named.all()) std::erase(added, word_for_kind(fault.row->kind));
   std::erase_if(added, [&](const std::string& word) { return !runs.fault_kinds.contains(word); });
-  return added.empty() ? "" : named.flag() + " also injected " + join(added, ", ") + ": " + reason;
+  return added.empty() ? "" : "--faults also injected " + join(added, ", ") + ": " + reason;
 }
 
 }  // namespace ordain

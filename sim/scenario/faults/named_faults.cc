@@ -267,6 +267,10 @@ std::vector<std::string> FaultSelection::exact_words() const {
   std::vector<std::string> out;
   for (const SelectedFault& fault : faults_) {
     if (fault.row->kind == NemesisKind::none && !has_only({NemesisKind::none})) continue;
+    if (fault.row->kind == NemesisKind::delay && fault.row->action == "link") {
+      out.insert(out.end(), {"link", "hold"});  // a protocol's `--nemesis delay` has both
+      continue;
+    }
     out.push_back(word_for_kind(fault.row->kind) + (fault.argument ? "=" + *fault.argument : ""));
   }
   return out;

@@ -4,6 +4,7 @@
 
 #include "sim/base/quirks/playgrounds.h"
 #include "sim/base/quirks/scenarios.h"
+#include "sim/base/text.h"
 #include "sim/scenario/loader.h"
 #include "sim/scenario/release_number.h"
 #include "sim/scenario/repro.h"
@@ -69,20 +70,16 @@ bool predates_spare(const ScenarioRequest& request, const Value& tree) {
   return rules_of_tree(changed).has(quirk::playground_without_spare);
 }
 
-// Only a setting selects the old meaning, as for a seed token. A file's rules say nothing about
-// the command that is typed today.
-FaultSelection faults_in_their_rules(const ScenarioRequest& request) {
-  ScenarioRequest meant{.faults = request.faults, .fault_option = request.fault_option};
-  for (const TreeSetting& setting : request.settings) {
-    if (setting.pointer != "/fault_semantics" || meant.fault_option == FaultOption::faults)
-      continue;
-    Value tree = Value::object();
-    apply_setting_list(tree, {setting});
-    if (rules_of_tree(tree).has(quirk::kills_unlike_maelstrom))
-      std::replace(meant.faults.begin(), meant.faults.end(), std::string("kill"),
-                   std::string("power-loss"));
-  }
-  return meant.selected_faults();
+// Only the tokens and resume files of 0.14 and before need --nemesis. Their "kill" cut the power.
+FaultSelection faults_of_request(const ScenarioRequest& request) {
+  if (request.fault_option == FaultOption::faults) return request.selected_faults();
+  std::vector<std::string> words = request.faults;
+  std::ranges::replace(words, std::string("kill"), std::string("power-loss"));
+  FaultSelection older(words, TestSubject::protocol, {}, FaultOption::nemesis);
+  if (request.is_for_token) return older;
+  throw InputError("--nemesis",
+                   Problem{"", "this option is only for older seed tokens and resume files", "",
+                           "use --faults " + join(older.exact_words(), ",")});
 }
 
 bool mentions_crash_point(const Value& tree) {
@@ -153,7 +150,7 @@ Scenario resolve_request(Value tree, const std::string& source, const Registry& 
                          const ScenarioRequest& request, InputSource* files,
                          std::vector<Problem>* warnings) {
   require_scenario_tree(tree, source);
-  const FaultSelection faults = faults_in_their_rules(request);
+  const FaultSelection faults = faults_of_request(request);
   std::vector<Ambiguity> ambiguities;
   to_standard_form(tree, source, registry, ambiguities);
   keep_old_semantics(tree);  // before the settings, which could make it look like a download
@@ -182,7 +179,8 @@ Scenario resolve_request(Value tree, const std::string& source, const Registry& 
   }
   // Only the decoded groups tell which protocol a mutant belongs to.
   for (const std::string& mutant : request.mutants) out = with_named_mutant(out, mutant, registry);
-  note_requested_kinds(out, faults);
+  note_requested_kinds(out, {faults.exact_words(), TestSubject::protocol, {}, FaultOption::faults});
+  out.requested.are_sampled |= !faults.is_exact();
   return out;
 }
 

@@ -48,7 +48,7 @@ TEST(Request, OverridesLimitTheDefaultSwarmOnlyUnderOldRules) {
 }
 
 ScenarioRequest nemesis(std::initializer_list<std::string> words) {
-  return {.faults = words, .fault_option = FaultOption::nemesis};
+  return {.faults = words, .fault_option = FaultOption::nemesis, .is_for_token = true};
 }
 
 TEST(Request, KillsAndPowerLossesAreSeparateFaults) {
@@ -61,7 +61,7 @@ TEST(Request, KillsAndPowerLossesAreSeparateFaults) {
   const Scenario kills = requested("", nemesis({"process-kill"}));
   EXPECT_EQ(actions(kills), Names{"kill"});
   EXPECT_EQ(actions(requested("", {.faults = {"kill"}})), Names{"kill"});
-  EXPECT_EQ(actions(requested("", nemesis({"kill"}))), Names{"kill"});
+  EXPECT_EQ(actions(requested("", nemesis({"kill"}))), Names{"crash"});
   EXPECT_EQ(actions(requested("", nemesis({"crashes"}))), Names{"crash"});
   EXPECT_EQ(actions(requested("", nemesis({"process-kill", "power-loss"}))),
             (Names{"crash", "kill"}));

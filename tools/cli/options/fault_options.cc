@@ -6,28 +6,12 @@
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/fault_account.h"
-#include "sim/scenario/json_reader.h"
 #include "sim/scenario/swarm/default_ranges.h"
 #include "sim/scenario/swarm/exact_swarm.h"
 #include "sim/scenario/swarm_ranges.h"
 #include "sim/scenario/systems.h"
-#include "tools/files/read_file.h"
 
 namespace ordain::cli {
-namespace {
-
-// Unlike --faults none, --nemesis none also removes the faults of the file.
-bool lost_written_faults(const FaultSelection& named, const Scenario& scenario) {
-  std::error_code ignored;
-  if (!named.has_only({NemesisKind::none}) || !scenario.faults.empty() ||
-      scenario.nodes.subject() != TestSubject::protocol ||
-      !std::filesystem::is_regular_file(scenario.source, ignored))
-    return false;
-  const Value file = read_json(read_text_file(scenario.source, kMaxFileBytes), scenario.source);
-  return file.find("faults") != nullptr;
-}
-
-}  // namespace
 
 Warnings intolerance_warnings(const Registry& registry, const FaultSelection& named,
                               const Scenario& scenario) {
@@ -62,10 +46,7 @@ void add_fault_options(CLI::App& verb, std::vector<std::string>& words, FaultOpt
   CLI::Option* exact =
       add(FaultOption::faults,
           "inject only these, such as crash,partition,loss; the kinds are " + choices);
-  add(FaultOption::nemesis,
-      "the older form of --faults, with Maelstrom's words; a run may lack a named fault, or have "
-      "others")
-      ->excludes(exact);
+  add(FaultOption::nemesis, "the same as --faults, in Maelstrom's words")->excludes(exact);
 }
 
 void add_fault_options(CLI::App& verb, ScenarioRequest& request) {
@@ -73,6 +54,7 @@ void add_fault_options(CLI::App& verb, ScenarioRequest& request) {
                     join(fault_words(TestSubject::protocol), ", ") +
                         ". auto samples those that the protocol tolerates");
   for (const char* flag : {"--faults", "--nemesis"}) verb.get_option(flag)->delimiter(',');
+  verb.get_option("--nemesis")->group("");  // only older tokens and resume files need it
 }
 
 void require_commas_in_faults(const std::vector<std::string>& words) {
@@ -106,13 +88,6 @@ Warnings fault_warnings(const Registry& registry, const FaultSelection& named,
     lines.push_back(std::move(added));
   for (const std::string& line : lines)
     out.push_back({line + (is_one_of_several ? " (in " + scenario.name + ")" : "")});
-  if (!lines.empty() && !named.is_exact()) {
-    CommandChange exact{"for exactly the named faults",
-                        {{"--nemesis"}},
-                        {{"--faults", join(named.exact_words(), ",")}}};
-    if (lost_written_faults(named, scenario)) exact.added.push_back({"--set", "faults=[]"});
-    out.back().change = exact;
-  }
   return out;
 }
 

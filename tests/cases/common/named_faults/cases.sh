@@ -14,14 +14,18 @@ case_exact() {
   has_only
 }
 
-# --nemesis says what it left out or kept, and which command does neither.
-case_nemesis_warns() {
-  exits 0 "$ORDAIN" run raft --seed 7 --nemesis partition --format json
-  warns 'partition had no effect in this run.*also injected .*shutdown.* --faults partition'
-  exits 0 "$ORDAIN" run 2pc --seed 1 --nemesis none --format json
-  warns 'also injected loss, duplicate.* --faults none'
-  exits 0 "$ORDAIN" fuzz raft/swarm --nemesis loss --duration 1s --runs 12 --jobs 2
-  ! grep 'no effect' stderr || fail 'some runs had the fault'
+# Without a token or a resume file, --nemesis is refused with the words that give its faults.
+case_nemesis_is_refused() {
+  local verb
+  for verb in run fuzz shrink validate; do
+    exits 2 "$ORDAIN" "$verb" "$SCENARIOS/raft/swarm.json" --nemesis kill,process-kill,delay
+    warns 'use --faults crash,kill,link,hold'
+    exits 0 "$ORDAIN" "$verb" --help
+    ! grep nemesis stdout || fail "the help of $verb has two vocabularies"
+  done
+  exits 2 "$ORDAIN" fuzz raft --nemesis partition --resume new.resume
+  warns 'use --faults partition'
+  [[ ! -e new.resume ]]
 }
 
 # Written faults stay, but the crashes that Ordain adds to a job over the user's file do not.
@@ -111,8 +115,6 @@ case_words() {
   exits 2 "$ORDAIN" run raft --faults crash --nemesis pause
   exits 2 "$ORDAIN" run raft --nemesis crash
   warns 'use --faults crash'
-  exits 2 "$ORDAIN" run 3pc --nemesis partition
-  warns 'use --faults partition'
   exits 2 "$ORDAIN" run raft --set '/swarm={"base": "default", "only": ["crahs"]}'
   warns 'did you mean "crash"'
 }

@@ -2,9 +2,9 @@
 . "$CASES/prelude.sh"
 
 # The printed command carries both options, and --jobs does not change the result.
-case_mutant_and_nemesis() {
+case_mutant_and_faults() {
   seeds() {
-    exits 1 "$ORDAIN" run plain.json --mutant no_uptodate --nemesis partition --seeds 1..8 "$@"
+    exits 1 "$ORDAIN" run plain.json --mutant no_uptodate --faults partition --seeds 1..8 "$@"
   }
   for jobs in 1 3; do
     seeds --format json -j $jobs
@@ -18,12 +18,12 @@ case_mutant_and_nemesis() {
   exits 1 "$ORDAIN" "${argv[@]}" -q
   grep -q "$(grep -oE '[0-9a-f]{32}' stdout)" 1.json
   exits 1 "$ORDAIN" "${argv[@]}" --state n1
-  exits 0 "$ORDAIN" validate plain.json --nemesis partition --mutant rf.revote \
+  exits 0 "$ORDAIN" validate plain.json --faults partition --mutant rf.revote \
     --mutant no_uptodate --print
   grep -q '"partition"' stdout
   grep -q '"rf.revote", "rf.no_uptodate"' stdout
   [[ $(grep -cE 'crash|pause|loss|fifo' stdout) == 0 ]]
-  exits 0 "$ORDAIN" validate plain.json --nemesis auto --print
+  exits 0 "$ORDAIN" validate plain.json --faults auto --print
   grep -q crash stdout
   exits 0 "$ORDAIN" validate "$SCENARIOS/groups/swarm.json" --mutant revote --print
   grep -q rf.revote stdout
@@ -38,8 +38,7 @@ case_no_silent_option() {
   says 2 'mean "no_uptodate"' --mutant no_uptodat
   says 2 no_op --mutant fig8
   says 0 'not detected' --mutant amnesia_restart
-  says 2 'mean "partition"' --nemesis partiton
-  says 2 'does not tolerate' --set /protocol=three_phase_commit --nemesis partition
+  says 2 'mean "partition"' --faults partiton
   says 0 'ignored without --trace' --trace-clocks
   says 0 'ignored with --state' --why --state n1
   exits 0 "$ORDAIN" run plain.json --seed 1 --time 1h --runs 2 -j 2 --until-failure -q
@@ -51,7 +50,7 @@ case_no_silent_option() {
 # A campaign with an HTML report saves its failures and exits with 1, and their folder replays.
 case_fuzz_report_is_a_page() {
   campaign() {
-    "$ORDAIN" fuzz plain.json --nemesis auto --seeds 1..30 --until-failure --no-shrink "$@"
+    "$ORDAIN" fuzz plain.json --faults auto --seeds 1..30 --until-failure --no-shrink "$@"
   }
   exits 1 campaign --mutant no_uptodate --report page.html
   grep -q 'class=bad>FAILED' page.html
@@ -113,21 +112,12 @@ case_override_in_a_swarm() {
   exits 0 "$ORDAIN" run raft --seed 2 --set '/overrides/n1>n2#17 drop=1'
 }
 
-# `--nemesis process-kill` loses no unsynced write of a C++ protocol, as the action `kill` loses
-# none.
+# `--faults kill` loses no unsynced write of a C++ protocol, as the action `kill` loses none.
 case_process_kill_keeps_writes() { # slow
-  exits 1 "$ORDAIN" fuzz commit.json --mutant prepare_not_forced --nemesis power-loss --runs 100 \
+  exits 1 "$ORDAIN" fuzz commit.json --mutant prepare_not_forced --faults crash --runs 100 \
     --jobs 1 --no-shrink
-  exits 0 "$ORDAIN" fuzz commit.json --mutant prepare_not_forced --nemesis process-kill --runs 100 \
+  exits 0 "$ORDAIN" fuzz commit.json --mutant prepare_not_forced --faults kill --runs 100 \
     --jobs 1 --no-shrink
-}
-
-# `--nemesis none` removes the faults of a scenario under any accepted spelling.
-case_nemesis_none() {
-  exits 0 "$ORDAIN" run events.json --format json
-  holds 'r["faults"]'
-  exits 0 "$ORDAIN" run events.json --nemesis none --format json
-  holds 'not r["faults"]'
 }
 
 # An error names the option that gave the value, and --set carries no other option.
@@ -135,7 +125,7 @@ case_options_are_values() {
   exits 2 "$ORDAIN" run plain.json --set=--mutant=no_uptodate
   exits 2 "$ORDAIN" run plain.json --set /nodes=3 --sweep /duration=soon
   grep -q -- "--sweep /duration=soon:" stderr
-  exits 2 "$ORDAIN" run plain.json --nemesis disk-full
+  exits 2 "$ORDAIN" run plain.json --faults disk-full
   grep -q /disk/capacity stderr
   exits 1 "$ORDAIN" test -w echo --nemesis loss --no-shrink --save-scenario s.json --bin /bin/false
   grep -q 'loss.: .5%' s.json
@@ -218,7 +208,7 @@ case_one_right_form() {
 # A job system counts the words of a file, and prints the most frequent ones.
 case_word_count_of_my_file() {
   echo 'to be or not to be to' >book.txt
-  for command in 'mapreduce --input book.txt' 'mapreduce --input text=book.txt --nemesis none' \
+  for command in 'mapreduce --input book.txt' 'mapreduce --input text=book.txt --faults none' \
     'spark --input book.txt --nodes 3'; do
     read -ra argv <<<"$command"
     exits 0 "$ORDAIN" run "${argv[@]}"

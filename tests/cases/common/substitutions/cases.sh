@@ -46,13 +46,6 @@ case_overridden_delay() {
   applies raft/three_regions --set 'network.links=[{"delay": "7ms"}]'
 }
 
-# The command that replaces --nemesis none does not bring back the file's crash.
-case_none_stays_none() {
-  exits 0 "$ORDAIN" run raft/leader_crash --nemesis none --format json
-  follow 0
-  holds 'not r["faults"].get("crash")'
-}
-
 # A value that another option, the swarm or a server would replace is refused, with its remedy.
 case_replaced_setting() {
   echo '{"protocol": "raft", "nodes": 3, "servers": {"n2": {"heartbeat": "9ms"}},

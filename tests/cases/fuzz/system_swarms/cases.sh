@@ -101,7 +101,7 @@ case_earlier_campaigns() { # slow
   exits 2 "${old[@]}" --faults crash,partition
   exits 2 "${old[@]}" "${mutant[@]}" --faults crash
   old=("$ORDAIN" fuzz raft/default_swarm "${mutant[@]}" --seeds 101..140 --resume variants.resume)
-  for option in --nodes=5 --duration=3s --faults=crash --nemesis=kill --loss=1% --set=clients=1 \
+  for option in --nodes=5 --duration=3s --faults=crash --faults=kill --loss=1% --set=clients=1 \
     --set='swarm.without=["pauses"]' raft/swarm; do
     exits 2 "${old[@]}" "$option"
     grep -q 'different campaign' stderr

@@ -104,8 +104,8 @@ case_work_beside_moves() {
 
 # The overview names the options and the sampled quorums that change its meaning.
 case_options_and_quorums() {
-  fits paxos --nemesis none --loss 100% --seed 5
-  grep -q 'override this description.*--nemesis none' stdout
+  fits paxos --faults none --loss 100% --seed 5
+  grep -q 'override this description.*--faults none' stdout
   grep -q 'The acceptors are only n3, n4, n5' stdout
   grep -q '3.000s  faults end' stdout
 }

@@ -62,5 +62,5 @@ case_kept_faults() {
   grep -q 'no fault has the id 78' stderr
   exits 2 "$ORDAIN" run raft --set 'keep_faults=[99]'
   echo '{"protocol": "raft", "nodes": 3, "faults": [{"at": "1s", "crash": "n1"}], "keep_faults": [0]}' >kept.json
-  exits 0 "$ORDAIN" run kept.json --nemesis none
+  exits 0 "$ORDAIN" run kept.json --faults none
 }

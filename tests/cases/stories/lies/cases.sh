@@ -123,12 +123,12 @@ case_late_liar_within_max_down() {
   holds 'r["faults"]["byzantine"] == 1'
 }
 
-# The default swarm's liars stay only if --nemesis selects them.
+# The default swarm's liars stay only if --faults selects them.
 case_unselected_liars() {
   local liars=(0 0) words=(partition auto) i seed
   for i in 0 1; do
     for seed in 1 2 3; do
-      exits 0 "$ORDAIN" run pbft/swarm --nemesis "${words[i]}" --seed $seed --format json
+      exits 0 "$ORDAIN" run pbft/swarm --faults "${words[i]}" --seed $seed --format json
       if grep -q '"byzantine": *[1-9]' stdout; then liars[i]=1; fi
     done
   done

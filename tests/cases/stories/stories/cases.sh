@@ -80,7 +80,7 @@ case_on_request() {
     '"crash": "all"'
   prints 'c3: put x'; prints 'the cluster served clients'
   keys='"clients": 2,' ends 0 '"put": {"x": 1}, "client": "c2"'; prints '1 operation:'
-  exits 0 "$ORDAIN" fuzz s.json --nemesis auto --runs 5; prints '1 had no random faults'
+  exits 0 "$ORDAIN" fuzz s.json --faults auto --runs 5; prints '1 had no random faults'
 }
 
 # A swarm excuses every expectation, so some seeds run without it.

@@ -105,7 +105,7 @@ case_crash_of_crashed() {
 case_fuzz_explains() {
   protocol=2pc story '"transaction": {"write": {"x": 1, "y": 2}}' \
     '"never": {"fact": "in_doubt"}, "for": "1s", "required": true'
-  exits 1 "$ORDAIN" fuzz s.json --nemesis auto --runs 4; prints 'lost Prepare to n2'
+  exits 1 "$ORDAIN" fuzz s.json --faults auto --runs 4; prints 'lost Prepare to n2'
   exits 0 "$ORDAIN" shrink ordain-failures/s-story-*[0-9a-f].json; prints 'without the other faults'
   story '"put": {"x": 1}' '"never": {"fact": "elected", "where": {"term": {">": 3, "<": 2}}}'
   exits 4 "$ORDAIN" fuzz s.json --runs 2; prints 'cannot match'
@@ -152,19 +152,19 @@ case_expected_violation() {
 case_held_in_part() {
   story '"put": {"x": 1}' '"crash": "n3"' \
     '"expect": {"state": {"machine": {"values": {"x": 1}}}, "node": "all"}'
-  exits 0 "$ORDAIN" fuzz s.json --nemesis auto --runs 12 --format json
+  exits 0 "$ORDAIN" fuzz s.json --faults auto --runs 12 --format json
   met=$(value 'sum(o["runs"] for o in r["scenarios"][0]["account"][2]["outcomes"]
     if o["outcome"] in ("held", "in_part"))')
-  exits 0 "$ORDAIN" fuzz s.json --nemesis auto --runs 12; prints "it held in $met "
+  exits 0 "$ORDAIN" fuzz s.json --faults auto --runs 12; prints "it held in $met "
 }
 
 # `fuzz` names an entry that every disturbed run skips, and a requirement below it is undecided.
 case_skipped() {
   story '"put": {"x": 1}' '"crash": "n1"' '"wipe": "n1"' \
     '"never": {"fact": "elected", "nth": 99}, "for": "10ms"'
-  exits 0 "$ORDAIN" fuzz s.json --nemesis auto --runs 4
+  exits 0 "$ORDAIN" fuzz s.json --faults auto --runs 4
   prints 'line 4 (wipe n1) was not exercised in 3 runs'
-  exits 4 "$ORDAIN" fuzz s.json --nemesis auto --runs 4 --set /events/3/required=true
+  exits 4 "$ORDAIN" fuzz s.json --faults auto --runs 4 --set /events/3/required=true
   prints 'was not exercised in any disturbed run'
 }
 

@@ -4,11 +4,11 @@
 
 # Bundled stories pass under the default swarm, and a wrong expectation does not.
 case_bundled() {
-  exits 0 "$ORDAIN" fuzz raft/put_crash_get sharded_store/one_move 2pc/blocked --nemesis auto \
+  exits 0 "$ORDAIN" fuzz raft/put_crash_get sharded_store/one_move 2pc/blocked --faults auto \
     --runs 8 --jobs 1 --format json
   holds 'all(s["story"]["disturbed_runs"] == 6 and 2 <= s["story"]["runs_as_written"] < 8
     for s in r["scenarios"])'
-  exits 1 "$ORDAIN" fuzz raft/put_crash_get --set /events/2/expect=2 --nemesis auto --runs 2 \
+  exits 1 "$ORDAIN" fuzz raft/put_crash_get --set /events/2/expect=2 --faults auto --runs 2 \
     --no-shrink
   prints 'expected 2, but got 1'
 }
@@ -18,7 +18,7 @@ case_undisturbed() {
   cp "$SCENARIOS/paxos/bound_by_a_vote.json" s.json # its swarm needs a longer duration
   exits 0 "$ORDAIN" run s.json --seed 6 --format json
   digest=$(value 'r["digest"]')
-  exits 0 "$ORDAIN" run s.json --seed 6 --format json --nemesis auto
+  exits 0 "$ORDAIN" run s.json --seed 6 --format json --faults auto
   holds "r['digest'] == '$digest'"
   "$ORDAIN" validate s.json --set /swarm=default --print >expanded.json
   exits 0 "$ORDAIN" run expanded.json --seed 6 --format json
@@ -51,7 +51,7 @@ case_saved() { # slow
 case_fewer_steps() { # slow
   story '"put": {"x": 1}' '"crash": "leader"' '"get": "x", "expect": 1'
   exits 1 "$ORDAIN" explore s.json --mutant no_uptodate --jobs 1 --save-repro placed.json
-  exits 1 "$ORDAIN" fuzz s.json --mutant no_uptodate --jobs 1 --nemesis auto --until-failure \
+  exits 1 "$ORDAIN" fuzz s.json --mutant no_uptodate --jobs 1 --faults auto --until-failure \
     --no-shrink --out random
   for failure in placed.json random/*.json; do
     exits 0 "$ORDAIN" shrink "$failure" --unshrunk --jobs 1 --out shrunk.json
