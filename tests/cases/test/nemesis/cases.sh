@@ -53,6 +53,15 @@ case_auto() { # slow
   holds '"crash" not in r["untried_faults"]'
 }
 
+# --nemesis gives the scenario of its words for --faults, and the printed command has those.
+case_translation() {
+  local failing=(test -w echo --seed 1 --no-shrink --no-store --bin /bin/false)
+  exits 1 "$ORDAIN" "${failing[@]}" --faults kill,stall,disk-error,crash --save-scenario new.json
+  exits 1 "$ORDAIN" "${failing[@]}" --nemesis process-kill,stall,disk-error --save-scenario old.json
+  cmp old.json new.json
+  grep -q -- '--faults kill,stall,disk-error,crash' stdout
+}
+
 # A seed has all or none of the sampled rules of one kind.
 case_share_of_runs() {
   rule='{"at": "10ms", "pause": "n1", "for": "1ms", "share_of_runs": "50%"}'
