@@ -1,4 +1,4 @@
-// The fault rules of --nemesis for a job whose workers share its machine.
+// The fault rules of --faults for a job whose workers share its machine.
 //
 // Such workers finish a task within milliseconds, and then sleep for seconds. Most faults therefore
 // follow one of their changes to files, instead of a time.
@@ -9,7 +9,7 @@
 
 namespace ordain::programs {
 
-// Returns those words of --nemesis that such a job accepts.
+// Returns those words of --faults that such a job accepts.
 std::vector<std::string> worker_faults_among(const std::vector<std::string>& words);
 
 // Sets the scenario's "faults". Throws InputError for one that needs separate machines.

@@ -17,8 +17,8 @@ inline constexpr Quirk default_drift_unbounded = ended_by("0.13");
 inline constexpr Quirk overrides_limit_sampling = ended_by("0.11");
 // `--nemesis process-kill` gives a C++ protocol power losses.
 inline constexpr Quirk process_kills_lose_writes = ended_by("0.11");
-// `--nemesis kill` cuts the power, except in a cluster. After a kill, a Maelstrom program gets
-// `topology` again, and none of the messages that have arrived meanwhile.
+// `test --nemesis` has its own runs, and its `kill` cuts the power, except in a cluster. After a
+// kill, a Maelstrom program gets `topology` again, and none of the messages that came meanwhile.
 inline constexpr Quirk kills_unlike_maelstrom = ended_by("0.15");
 // A story's default replaces a written setting that equals the protocol's default.
 inline constexpr Quirk stories_ignore_written_defaults = ended_by("0.12");

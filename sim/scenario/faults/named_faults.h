@@ -12,8 +12,8 @@
 
 namespace ordain {
 
-// --faults has a story's words, and gives each run exactly those faults. --nemesis keeps the words
-// and the runs of earlier releases.
+// --faults has a story's words, and gives each run exactly those faults. `test` translates
+// --nemesis into it, so only the tokens, resume files and labs of earlier releases have other runs.
 enum class FaultOption : uint8_t { faults, nemesis };
 
 inline std::string flag_of(FaultOption option) {

@@ -12,7 +12,7 @@ namespace ordain::report {
 
 // The limits of the result of an `ordain test`.
 struct TestScope {
-  std::vector<std::string> untried{};  // the words of --nemesis that no run had
+  std::vector<std::string> untried{};  // the words of --faults that no run had
   std::string software{};              // the programs and their versions
 };
 
