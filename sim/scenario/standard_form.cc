@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "sim/base/quirks/scenarios.h"
 #include "sim/base/strings.h"
 #include "sim/base/typed_number.h"
 #include "sim/base/utf8.h"
@@ -408,7 +407,7 @@ void to_standard_form(Value& tree, std::string_view source, const Registry& regi
 
 std::vector<Problem> ambiguity_warnings(const Value& tree, const SettingList& settings,
                                         const std::vector<Ambiguity>& ambiguities) {
-  if (ambiguities.empty() || rules_of_tree(tree).has(quirk::ambiguous_faults_accepted)) return {};
+  if (ambiguities.empty()) return {};
   Reading reading = reading_with(settings);
   for (const auto& [pointer, place, message, forms] : ambiguities) {
     const Value* fault = tree.at_pointer(pointer);

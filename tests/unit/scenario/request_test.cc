@@ -87,7 +87,6 @@ TEST(Request, AnAmbiguousFaultGetsAWarningUnlessOldRulesApply) {
                             R"("at": "1s", "drop": 1, "message": "AppendEntries")"}) {
     const std::string keys = std::string(R"(, "faults": [{)") + fault + "}]";
     EXPECT_EQ(warnings(keys, {}), 1U) << fault;
-    EXPECT_EQ(warnings(keys, {parse_settings({"/fault_semantics=0.10"})}), 0U) << fault;
     EXPECT_EQ(warnings(keys, nemesis({"none"})), 0U) << fault;
   }
   EXPECT_EQ(warnings(R"(, "faults": [{"when": "elected", "to": "n1", "drop": "*"}])", {}), 0U);
