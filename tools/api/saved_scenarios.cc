@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <set>
 
-#include "sim/base/quirks/campaigns.h"
 #include "sim/base/quirks/scenarios.h"
 #include "sim/base/strings.h"
 #include "sim/explore/campaign/system_campaign.h"
@@ -146,8 +145,7 @@ std::optional<std::vector<CampaignScenario>> saved_scenarios(
       if (out.back().scenario.protocol != main.scenario.protocol) return std::nullopt;
     }
     // Only a campaign of all swarms has planned the system's other scenarios too.
-    out[first].detail.is_whole_system =
-        out.size() - first == system.size() && !saved.rules().has(quirk::no_swarm_variants);
+    out[first].detail.is_whole_system = out.size() - first == system.size();
   }
   if (out.size() < trees.size()) return std::nullopt;
   return out;

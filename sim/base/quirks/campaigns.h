@@ -17,9 +17,6 @@ inline constexpr Quirk undecided_run_ends_search = ended_by("0.12");
 inline constexpr Quirk unrecognised_livelocks = ended_by("0.14");
 // No run has echoes or reading clients. A seed token says itself whether its run has them.
 inline constexpr Quirk no_echoes_or_readers = ended_by("0.13");
-// No run is a variant of the default swarm, and a system's campaign checks only its swarms. A seed
-// token says itself whether its run is a variant.
-inline constexpr Quirk no_swarm_variants = ended_by("0.14");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)

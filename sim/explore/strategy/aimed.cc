@@ -255,8 +255,7 @@ void Aimed::choose_kind_of_run(const RunStart& start) {
     return !is_plain && start.index >= first_run && scenario != nullptr && !scenario->story &&
            scenario->overrides.empty() && !lacks(scenario->rules()) && !lacks(start.campaign_rules);
   };
-  const bool may_vary = may_have(
-      kFirstVariant, [](const EngineRules& rules) { return rules.has(quirk::no_swarm_variants); });
+  const bool may_vary = may_have(kFirstVariant, [](const EngineRules&) { return false; });
   const uint64_t variant = may_vary && scenario->detail.variants
                                ? draw_variant(key_, *scenario->detail.variants)
                                : kNoVariant;

@@ -123,10 +123,8 @@ TEST(SwarmVariants, KeepWhatTheShrinkerMayDo) {
   EXPECT_FALSE(punctual.at(0));
 }
 
-TEST(SwarmVariants, AreLeftOutOfOldCampaignsAndOtherSwarms) {
+TEST(SwarmVariants, AreLeftOutOfOtherSwarms) {
   const auto has_none = [](const DefaultRuns& runs) { return with_swarm(runs).empty(); };
-  EXPECT_TRUE(has_none(DefaultRuns(raft_under("default"), EngineRules::of_engine("0.13"))));
-  EXPECT_TRUE(has_none(DefaultRuns(raft_under("default", {R"(/fault_semantics="0.13")"}))));
   EXPECT_TRUE(has_none(DefaultRuns(raft_under(R"({"base": "default", "only": ["crash"]})"))));
   EXPECT_TRUE(has_none(DefaultRuns(raft_under(R"({"base": "default", "chance": "0%"})"))));
   EXPECT_TRUE(has_none(DefaultRuns(raft_under(R"({"loss": ["1%", "20%"]})"))));
@@ -160,7 +158,6 @@ TEST(ServedKeys, AreReadInSomeLaterRunsOfAnySwarm) {
   ASSERT_GE(indexes.size(), 20U);
   EXPECT_GE(indexes.front(), kFirstVariant);
   EXPECT_FALSE(runs.replayed(indexes.front()).empty());
-  EXPECT_TRUE(DefaultRuns(scenario, EngineRules::of_engine("0.13")).select(serves, kRuns).empty());
   const Scenario with_deadline =
       read_scenario(scenario.tree, "t.json", builtin_registry(), {R"(/liveness={"bound": "3s"})"});
   EXPECT_TRUE(DefaultRuns(with_deadline).select(serves, kRuns).empty());

@@ -54,13 +54,10 @@ case_system_campaign() {
   holds "r['resumed_runs'] == 11 and len(r['scenarios']) == 4"
 }
 
-# An older campaign continues without the variants of the default swarm.
-case_campaign_without_variants() { # slow
-  local total='sum(s["operations"]["ok"] for s in r["scenarios"] if "variants" in s["name"])'
+# An older campaign keeps its runs, and this engine adds the others.
+case_continued_campaign() { # slow
   exits 0 "$ORDAIN" fuzz paxos --resume quirks/no_swarm_variants.resume --format json
-  holds "r['resumed_runs'] == 11 and $total == 13853"
-  exits 0 "$ORDAIN" fuzz paxos --format json
-  holds "$total != 13853"
+  holds "r['resumed_runs'] == 11 and r['runs'] > 1000"
 }
 
 # A saved run still passes although its cluster began to work only after the time limit.
