@@ -15,8 +15,6 @@ inline constexpr Quirk slow_runs_hang = ended_by("0.12");
 inline constexpr Quirk undecided_run_ends_search = ended_by("0.12");
 // A livelock is no storm, and a run that exceeds its CPU time ends only its own swarm.
 inline constexpr Quirk unrecognised_livelocks = ended_by("0.14");
-// No run has echoes or reading clients. A seed token says itself whether its run has them.
-inline constexpr Quirk no_echoes_or_readers = ended_by("0.13");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)

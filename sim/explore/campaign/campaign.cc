@@ -6,7 +6,6 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/error.h"
-#include "sim/base/quirks/campaigns.h"
 #include "sim/base/text.h"
 #include "sim/core/program.h"
 #include "sim/explore/campaign/campaign_header.h"
@@ -65,7 +64,7 @@ class Campaign {
  public:
   Campaign(const std::vector<CampaignScenario>& scenarios, const Registry& registry,
            const CampaignOptions& options, const SavedCampaign& saved)
-      : registry_(registry), options_(options), rules_(saved.rules()), start_(WallClock::now()) {
+      : registry_(registry), options_(options), start_(WallClock::now()) {
     const StrategyEntry* entry = find_strategy(options.strategy);
     SIM_ASSERT(entry != nullptr);
     block_size_ = saved.block_size.value_or(usual_block_size(scenarios, registry, *entry));
@@ -136,7 +135,6 @@ class Campaign {
     out.always_verifies = options_.verifies_all;
     out.entry = &track.entry;
     out.needs_token = track.given.role != ScenarioRole::main;
-    out.campaign_rules = rules_;
     if (index == 0) out.watch = options_.first_run;
     return out;
   }
@@ -165,7 +163,6 @@ class Campaign {
 
   const Registry& registry_;
   const CampaignOptions& options_;
-  EngineRules rules_;  // of the engine that began the campaign
   WallClock::time_point start_;
   TimeLimit limit_;  // of the current stage
   BlockSize block_size_ = BlockSize::many_runs;
@@ -330,8 +327,6 @@ SeriesRun Campaign::make_run(const Track& track, uint64_t index) const {
   const RunOrder ordered = order(track, index);
   SeriesRun out{run_one(ordered)};
   RunSummary& summary = out.summary;
-  // A campaign from before echoes also predates the rule that storms end it.
-  if (rules_.has(quirk::no_echoes_or_readers)) summary.is_storm = false;
   keep_new(summary.learned.coverage, track.seen);
   settle_token(track, summary);
   if (is_saved() && protocol(track).launcher) {

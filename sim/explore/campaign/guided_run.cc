@@ -64,7 +64,6 @@ PreparedRun with_settings(const Scenario& drawn, const std::vector<std::string>&
 GuidedRun::GuidedRun(const RunOrder& order, std::optional<Overrides> echoes)
     : order_(order), start_{order.index, order.seed, &setting_, &order.scenario} {
   *start_.tape = order.tape;
-  start_.campaign_rules = order.campaign_rules;
   order.strategy.begin(start_);
   PreparedRun prepared = prepare_run(order.scenario, order.registry, start_.seed);
   scenario_ = std::move(prepared.scenario);

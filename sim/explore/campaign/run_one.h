@@ -56,8 +56,7 @@ struct RunOrder {
   const StrategyEntry* entry = nullptr;  // the row of `strategy`; null: the run gets no token
   StrategyTape tape{};
   const RunWatch* watch = nullptr;  // for run_one()
-  bool needs_token = false;      // even without choices, because a number selects another scenario
-  EngineRules campaign_rules{};  // of the engine that began the campaign
+  bool needs_token = false;  // even without choices, because a number selects another scenario
 };
 
 // Runs with the strategy. A run that fails, and one in kVerifyEach others, is run again with what

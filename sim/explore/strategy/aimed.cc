@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 
-#include "sim/base/quirks/campaigns.h"
 #include "sim/base/quirks/simulator.h"
 #include "sim/explore/strategy/aim_dice.h"
 #include "sim/explore/strategy/step_aims.h"
@@ -251,20 +250,17 @@ class AimDrawer {
 void Aimed::choose_kind_of_run(const RunStart& start) {
   const bool is_plain = plain_every_ != 0 && start.index % plain_every_ == 0;
   const Scenario* scenario = start.scenario;
-  const auto may_have = [&](uint64_t first_run, bool (*lacks)(const EngineRules&)) {
+  const auto may_have = [&](uint64_t first_run) {
     return !is_plain && start.index >= first_run && scenario != nullptr && !scenario->story &&
-           scenario->overrides.empty() && !lacks(scenario->rules()) && !lacks(start.campaign_rules);
+           scenario->overrides.empty();
   };
-  const bool may_vary = may_have(kFirstVariant, [](const EngineRules&) { return false; });
+  const bool may_vary = may_have(kFirstVariant);
   const uint64_t variant = may_vary && scenario->detail.variants
                                ? draw_variant(key_, *scenario->detail.variants)
                                : kNoVariant;
   const bool serves = may_vary && AimDice(derive_key(key_, 13)).percent(kServedKeys);
   const bool is_later = variant != kNoVariant || serves;
-  const bool may_add =
-      variant == kNoVariant && may_have(kFirstRunWithEchoesOrReaders, [](const EngineRules& rules) {
-        return rules.has(quirk::no_echoes_or_readers);
-      });
+  const bool may_add = variant == kNoVariant && may_have(kFirstRunWithEchoesOrReaders);
   AimDice dice(derive_key(key_, 9));
   const bool echoes = may_add && dice.percent(kEchoesAmongLateCopies);
   const bool readers = may_add && dice.percent(kReadingClients);

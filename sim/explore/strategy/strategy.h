@@ -45,7 +45,6 @@ struct RunStart {
   const Scenario* scenario = nullptr;   // before its ranges are drawn
   // Every use of `index` or of learned state must pass through it, in begin() or aim().
   std::shared_ptr<StrategyTape> tape = std::make_shared<StrategyTape>();
-  EngineRules campaign_rules{};  // of the engine that began the campaign; needs the tape too
 };
 
 // An abstract state of the cluster that a run has come through (coverage.h), and how many of the

@@ -17,13 +17,11 @@ inline Scenario raft_under(const std::string& swarm, std::vector<std::string> se
 
 class DefaultRuns {
  public:
-  explicit DefaultRuns(Scenario scenario, EngineRules rules = {})
-      : scenario_(std::move(scenario)), rules_(rules) {}
+  explicit DefaultRuns(Scenario scenario) : scenario_(std::move(scenario)) {}
 
   RunOrder order(uint64_t index) const {
     RunOrder out{scenario_, builtin_registry(), *strategy_, index, index + 1};
     out.entry = strategies().data();
-    out.campaign_rules = rules_;
     return out;
   }
   // These two return the indexes among the first 100 runs.
@@ -66,7 +64,6 @@ class DefaultRuns {
 
  private:
   Scenario scenario_;
-  EngineRules rules_;
   std::unique_ptr<SearchStrategy> strategy_ = strategies().front().make();
 };
 

@@ -115,16 +115,13 @@ TEST(ReadingClients, LeaveWhatTheScenarioHasChosen) {
   EXPECT_EQ(run.scenario().tree.at_pointer("/clients/keys")->text, "3");
 }
 
-TEST(EchoesAndReaders, AreLeftOutOfOldCampaignsAndStories) {
+TEST(EchoesAndReaders, AreLeftOutOfStories) {
   const DefaultRuns usual(raft_under("default"));
   EXPECT_FALSE(usual.with_echoes().empty());
   EXPECT_FALSE(usual.with_readers().empty());
-  const auto has_neither = [](const DefaultRuns& runs) {
-    return runs.with_echoes().empty() && runs.with_readers().empty();
-  };
-  EXPECT_TRUE(has_neither(DefaultRuns(raft_under("default"), EngineRules::of_engine("0.12"))));
-  EXPECT_TRUE(has_neither(DefaultRuns(raft_under("default", {R"(/fault_semantics="0.12")"}))));
-  EXPECT_TRUE(has_neither(DefaultRuns(raft_under("default", {R"(/events=[{"put": {"x": 1}}])"}))));
+  const DefaultRuns story(raft_under("default", {R"(/events=[{"put": {"x": 1}}])"}));
+  EXPECT_TRUE(story.with_echoes().empty());
+  EXPECT_TRUE(story.with_readers().empty());
 }
 
 }  // namespace

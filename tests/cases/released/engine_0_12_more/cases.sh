@@ -17,13 +17,11 @@ case_system_campaign() { # slow
   holds "r['resumed_runs'] == 18 and len(r['scenarios']) == 3"
 }
 
-# An older campaign continues without echoes, which change the operations of a new one.
-case_campaign_without_echoes() { # slow
+# An older campaign keeps its runs, and this engine adds the others.
+case_continued_campaign() { # slow
   cp "$SCENARIOS/../tests/released/0.12/quirks/no_echoes_or_readers.resume" old.resume
   exits 0 "$ORDAIN" fuzz paxos --runs 48 --resume old.resume --format json
-  holds "r['resumed_runs'] == 18 and r['scenarios'][0]['operations']['ok'] == 1315"
-  exits 0 "$ORDAIN" fuzz paxos --runs 48 --format json
-  holds "r['scenarios'][0]['operations']['ok'] != 1315"
+  holds "r['resumed_runs'] == 18 and r['scenarios'][0]['runs'] == 48"
 }
 
 # A story's resume file has no account, so its counts of expectations go into the new one.
