@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "sim/base/quirks/program_tests.h"
 #include "sim/base/strings.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/files/path_claims.h"
@@ -46,7 +45,7 @@ Registry load_cluster_test(const Lab& lab, EngineRules rules, LabTest& test) {
 }
 
 Scenario with_measured_startup(const Grading& grading, const LabTest& test, Scenario loaded) {
-  if (!test.cluster_plan || loaded.rules().has(quirk::labs_assume_startup)) return loaded;
+  if (!test.cluster_plan) return loaded;
   programs::TestPlan plan = *test.cluster_plan;
   for (const char* kept : {"/limits/events", "/fault_semantics"}) {
     const Value* value = loaded.tree.at_pointer(kept);
