@@ -42,8 +42,6 @@ inline constexpr Quirk silent_stale_reads = ended_by("0.8");
 inline constexpr Quirk faults_share_boot_seed = ended_by("0.11");
 // --until-failure also stops at a run in which too few operations succeeded.
 inline constexpr Quirk idle_run_ends_search = ended_by("0.11");
-// A lab's test keeps its points although its runs together are undecided.
-inline constexpr Quirk labs_ignore_campaign_rules = ended_by("0.11");
 // A cluster without faults passes although its first success comes after the time limit.
 inline constexpr Quirk late_clusters_pass = ended_by("0.14");
 // A scenario without "workload_version": 2 has the first workloads, with no closing operations.

@@ -4,7 +4,6 @@
 
 #include "protocols/maelstrom/driver.h"
 #include "protocols/maelstrom/registration.h"
-#include "sim/base/quirks/program_tests.h"
 #include "sim/explore/campaign/conclude.h"
 #include "sim/explore/campaign/series.h"
 #include "sim/explore/campaign/watched_run.h"
@@ -167,9 +166,7 @@ class GradedRuns {
         !all.passed() && row_of(all.reasons[0].rule).lack != RunLack::nothing;
     if (!all.passed() && !(lacks_progress && has_minimums)) {
       const VerdictReason& reason = all.reasons.front();
-      const bool keeps_points = lacks_progress || grading_.lab.engine.empty() ||
-                                scenario_.rules().has(quirk::labs_ignore_campaign_rules);
-      if (keeps_points) {
+      if (lacks_progress || grading_.lab.engine.empty()) {
         out_.caveat = reason.text;
       } else {
         out_ = ungraded(grading_.shows(test_) ? reason.text : "");
