@@ -143,7 +143,6 @@ std::string describe_loss(PageCache::Loss loss, const FileImage& before, const F
   std::erase_if(loss.renames, [&](const FileChange& rename) {
     return rules.has(quirk::syncs_commit_everything) || is_volatile_path(rename.data);
   });
-  if (rules.has(quirk::unnamed_metadata_loss)) return describe_file_loss(std::move(loss), before);
   const FileImage on_disk = without_volatile_files(before);
   std::string effects;
   if (loss.metadata > 0) {

@@ -23,9 +23,6 @@ inline constexpr Quirk restart_seeds_by_time = ended_by("0.8");
 inline constexpr Quirk untimed_log_tail = ended_by("0.8");
 // Only the uncaught errors of common runtimes tell two crashes with one exit status apart.
 inline constexpr Quirk logged_errors_ignored = ended_by("0.10");
-// The remark on a power loss does not name the files whose metadata is lost, and includes the
-// changes in /dev/shm.
-inline constexpr Quirk unnamed_metadata_loss = ended_by("0.10");
 // Any sync commits all names and its whole file, a size never reaches the disk without its data,
 // a power loss resets modification times, and the default file system is always ext4.
 inline constexpr Quirk syncs_commit_everything = ended_by("0.11");
