@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "protocols/maelstrom/requests.h"
-#include "sim/base/quirks/program_tests.h"
 #include "sim/base/text.h"
 #include "sim/core/output.h"
 
@@ -118,7 +117,7 @@ Value Service::answer_sequential(const Value& body, NodeId caller, Ctx& ctx) {
       stale.written != nullptr && (old == nullptr || datum_of(*old) != datum_of(*stale.written));
   if (!changes) {
     const Value* newest = store.find(datum_of(member(body, "key")), store.clock);
-    if (newest != old && !ctx.config().host.rules.has(quirk::silent_stale_reads)) {
+    if (newest != old) {
       ctx.remark(Remark::note, "this reply is stale, as seq-kv allows; the newest value is " +
                                    shortened(write_value_inline(*newest), 60));
     }

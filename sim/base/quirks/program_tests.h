@@ -36,8 +36,6 @@ inline constexpr Quirk reports_without_messages = ended_by("0.8");
 // Reported Raft facts get no allowance for recovery or unreported terms, and votes count only in
 // terms in which the leader reported one.
 inline constexpr Quirk strict_raft_reports = ended_by("0.8");
-// The trace has no remark on a stale reply of seq-kv.
-inline constexpr Quirk silent_stale_reads = ended_by("0.8");
 // A fault during a shared boot takes its choices from the boot's seed.
 inline constexpr Quirk faults_share_boot_seed = ended_by("0.11");
 // --until-failure also stops at a run in which too few operations succeeded.
