@@ -83,8 +83,6 @@ inline constexpr Quirk no_naps_at_end_of_stream = ended_by("0.11");
 inline constexpr Quirk spinner_keeps_lock = ended_by("0.10");
 // Two brief spins count as one endless loop, even if the thread sleeps between them.
 inline constexpr Quirk separate_spins_add_up = ended_by("0.10");
-// A sync that reports the error of an earlier one gets no remark.
-inline constexpr Quirk silent_pending_errors = ended_by("0.10");
 // A node has no name server, and looks up names only in /etc/hosts.
 inline constexpr Quirk no_name_server = ended_by("0.11");
 // glibc's malloc starts with its default thresholds, and so makes more mappings.

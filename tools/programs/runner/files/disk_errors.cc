@@ -224,7 +224,7 @@ bool fails_sync(Call& call, const std::string& real, const struct stat& file) {
 bool take_sync_error(Machine& machine, bool is_synced, const Descriptor& file) {
   if (!has_mark(file, DescriptionMark::sync_error)) return false;
   set_mark(file, DescriptionMark::sync_error, false);
-  if (is_synced && !machine.has(quirk::silent_pending_errors))
+  if (is_synced)
     report_failure(machine, "a sync of ", file.link(), " returns the EIO of an earlier sync");
   return true;
 }
