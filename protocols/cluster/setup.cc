@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "sim/base/quirks/program_tests.h"
 #include "sim/core/shared_boot.h"
 
 namespace ordain::cluster {
@@ -11,12 +10,6 @@ namespace {
 constexpr Duration kPollInterval = milliseconds(50);
 constexpr Duration kRetryInterval = milliseconds(500);  // of a command, which costs a start
 constexpr Duration kReadyTimeout = seconds(20);         // after healing
-
-// A message carries this text, so the digest depends on it.
-std::string command_evidence(const Host& host, const HostConfig& config) {
-  return config.host.rules.has(quirk::terse_setup_failures) ? host.evidence()
-                                                            : host.startup_evidence();
-}
 
 }  // namespace
 
@@ -105,7 +98,7 @@ void Setup::carry_out(const ProgramOutput& output, Ctx& ctx) {
   }
   if (host_.is_running()) return;
   const bool succeeded = output.exit_status == 0;
-  last_failure_ = succeeded ? "" : output.why_ended + command_evidence(host_, ctx.config());
+  last_failure_ = succeeded ? "" : output.why_ended + host_.startup_evidence();
   next_step_ += succeeded ? 1 : 0;
   ctx.set_timer(Timer::poll, succeeded ? Duration{} : kRetryInterval);
 }
@@ -117,13 +110,11 @@ void Setup::give_up(Ctx& ctx) {
   const SetupStep& step = config.layout->setup[next_step_];
   const std::string failure =
       step.label + " " +
-      (last_failure_.empty() ? "has not exited" + command_evidence(host_, ctx.config())
-                             : last_failure_);
+      (last_failure_.empty() ? "has not exited" + host_.startup_evidence() : last_failure_);
   for (uint32_t i = 0; i < config.hosts.size(); ++i) {
     if (config.hosts[i].name == step.server) return ctx.send(NodeId(i), Overdue{failure});
   }
-  if (last_peer_.valid() && !config.host.rules.has(quirk::terse_setup_failures) &&
-      !std::exchange(has_asked_peer_, true)) {
+  if (last_peer_.valid() && !std::exchange(has_asked_peer_, true)) {
     ctx.send(last_peer_, GetEvidence{});
     return ctx.set_timer(Timer::overdue, kRetryInterval);  // the server may be down
   }
