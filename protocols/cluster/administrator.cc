@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/base/quirks/program_tests.h"
 #include "sim/base/text.h"
 
 namespace ordain::cluster {
@@ -184,14 +183,11 @@ void Administrator::carry_out(const ProgramOutput& output, Ctx& ctx,
   if (host_.is_running() || !is_working_) return;
   const bool succeeded = output.exit_status == 0;
   // The job's next step may end the run, so its timer must be queued behind the report of success.
-  const bool reports_first = succeeded && !awaits_readiness() &&
-                             !config_->host.rules.has(quirk::last_admin_success_untraced);
-  if (reports_first) order(MaintenanceStep::succeed, ctx);
+  if (succeeded && !awaits_readiness()) order(MaintenanceStep::succeed, ctx);
   ctx.set_timer(HostTimer::maintenance, succeeded ? Duration{} : kAdminPause);
   if (awaits_readiness()) {
     if (succeeded) end_job(MaintenanceProblem::none, ctx);
   } else if (succeeded) {
-    if (!reports_first) order(MaintenanceStep::succeed, ctx);
     ++job_.step;
   } else {
     const std::string& how = why_killed.empty() ? output.why_ended : why_killed;
