@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "protocols/raft/quorum.h"
-#include "sim/base/quirks/protocols.h"
 
 namespace ordain::raft {
 
@@ -57,7 +56,7 @@ bool Server::ignores(const RequestVote& request, NodeId candidate, Ctx& ctx) {
 }
 
 void Server::report_yielding(NodeId candidate, Ctx& ctx) const {
-  if (role != Role::leader || ctx.config().rules().has(quirk::leaders_yield_silently)) return;
+  if (role != Role::leader) return;
   const LocalTime heard = quorum_heard_at(ctx);
   if (heard != kNever) ctx.fact_urgent(LeaderYielded{candidate, ctx.config().clock(ctx) - heard});
 }

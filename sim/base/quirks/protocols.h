@@ -6,8 +6,6 @@
 // NOLINTBEGIN(readability-identifier-naming): the names are spelled like enumerators
 namespace ordain::quirk {
 
-// A Raft leader does not report that it supports another candidate.
-inline constexpr Quirk leaders_yield_silently = ended_by("0.10");
 // A bank's history is searched for as many steps as a register's.
 inline constexpr Quirk long_bank_search = ended_by("0.10");
 // Raft and Multi-Paxos behave as their mutant retry_storm does.
