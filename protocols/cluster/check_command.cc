@@ -171,7 +171,7 @@ void run_check_command(const std::vector<OpRecord>& history, const Layout& layou
     if (const auto known = find_known_failure(layout, ruling.signature)) {
       report.count_known_failure(layout.known_failures[known->entry]);
     } else {
-      recording.report(ruling, kConsistent, report, rules);
+      recording.report(ruling, kConsistent, report);
     }
   }
 }

@@ -114,7 +114,7 @@ Judged judge_history(const std::vector<OpRecord>& history, const HistoryCheck& h
           ruling.reason += '\n' + advice;
         }
       }
-      recording.report(ruling, kConsistent, report, rules);
+      recording.report(ruling, kConsistent, report);
       return Judged::by_model;
     }
     report_mixed_keys(history, *other_keys, how.model, refusals);

@@ -129,7 +129,7 @@ class HistoryProperty final : public PropertyOf<HistoryProperty> {
       const bool needs_results =
           !settings_.is_scripted || (has_healed_ && has_final_reads(settings_.workload));
       if (ruling.lacks_results && !needs_results) return;
-      recording_.report(ruling, name(), report, settings_.host.rules);
+      recording_.report(ruling, name(), report);
     } catch (const InputError& error) {
       report.undecided(name(), error.problems().front().message);
     }

@@ -6,8 +6,6 @@
 // NOLINTBEGIN(readability-identifier-naming): the names are spelled like enumerators
 namespace ordain::quirk {
 
-// A counter that is too high has the fingerprint of one that is too low.
-inline constexpr Quirk one_counter_failure = ended_by("0.10");
 // A history is checked only at the end of the run.
 inline constexpr Quirk no_prefix_checks = ended_by("0.8");
 // Operations that do not fit the inferred model violate `well_formed`, and that model also checks

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <set>
 
-#include "sim/base/quirks/program_tests.h"
 #include "sim/check/client_processes.h"
 #include "sim/check/import/record.h"
 #include "sim/check/named_call.h"
@@ -88,8 +87,7 @@ History Recording::history(const TestPlan& plan) const {
   return out;
 }
 
-void Recording::report(const Ruling& ruling, std::string_view property, Report& out,
-                       EngineRules rules) const {
+void Recording::report(const Ruling& ruling, std::string_view property, Report& out) const {
   if (ruling.kind == Ruling::Kind::holds) return;
   if (ruling.kind == Ruling::Kind::undecided) {
     for (const VerdictReason& objection : ruling.objections) out.object(objection);
@@ -112,8 +110,7 @@ void Recording::report(const Ruling& ruling, std::string_view property, Report& 
   const NamedCall* call = named_call(at.op);
   if (call != nullptr && call->is_answered && !ruling.operations.empty())
     violation.claim.server = call->servers.back();
-  const bool is_distinct = ruling.is_too_high && !rules.has(quirk::one_counter_failure);
-  out.add(std::move(violation), ruling.signature + (is_distinct ? ", too high" : ""));
+  out.add(std::move(violation), ruling.signature + (ruling.is_too_high ? ", too high" : ""));
 }
 
 }  // namespace ordain::check::verdict

@@ -6,7 +6,6 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/base/rule_versions.h"
 #include "sim/check/property.h"
 #include "sim/check/verdict/history_verdict.h"
 
@@ -27,8 +26,7 @@ class Recording {
   const OpRecord& last_record(size_t operation) const { return records_[spans_[operation].last]; }
 
   // Reports a ruling on this history, with its operations' events as the witnesses.
-  void report(const Ruling& ruling, std::string_view property, Report& out,
-              EngineRules rules = {}) const;
+  void report(const Ruling& ruling, std::string_view property, Report& out) const;
 
  private:
   struct Span {

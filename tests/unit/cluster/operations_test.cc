@@ -44,8 +44,7 @@ TEST(AnsweringServers, FollowFromThePackets) {
 }
 
 // Each operation is "F ARGUMENT RESULT" and takes one second. The result "?" is a timeout.
-Violation violation_in(const char* model, const char* property, const char* operations,
-                       EngineRules rules = {}) {
+Violation violation_in(const char* model, const char* property, const char* operations) {
   OperationReader reader;
   std::vector<OpRecord> history;
   const auto print = [&](const char* type, const std::string& f, const std::string& value) {
@@ -60,8 +59,7 @@ Violation violation_in(const char* model, const char* property, const char* oper
     result == "?" ? print("info", f, "null") : print("ok", f, result);
   }
   Report report;
-  judge_history(history, {.model = model, .property = property}, 1, report,
-                check::verdict::TestRule::consistency, rules);
+  judge_history(history, {.model = model, .property = property}, 1, report);
   return report.violations().at(0);
 }
 
@@ -85,9 +83,6 @@ TEST(Claims, ACounterThatIsTooHighIsAFailureOfItsOwn) {
   EXPECT_NE(low.reason.find("history.edn"), std::string::npos) << low.reason;
   EXPECT_NE(low.fingerprint, high.fingerprint);
   EXPECT_EQ(low.fingerprint, 0xbd88e024394932f7U) << "as earlier releases have saved it";
-  EXPECT_EQ(
-      violation_in("counter", "workload", too_high, EngineRules::of_engine("0.9")).fingerprint,
-      low.fingerprint);
 }
 
 TEST(Claims, StateEachKindOfAnomalyInOneSentence) {
