@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "sim/base/quirks/projects.h"
 #include "sim/base/text.h"
 #include "sim/base/text_encoding.h"
 #include "sim/program/stderr_tail.h"
@@ -14,9 +13,8 @@ std::string had_not_exited(Duration limit) {
   return "the command had not exited after " + format_duration(limit) + " of virtual time";
 }
 
-std::string signature_of_command(const std::vector<FailingTest>& tests, const std::string& end,
-                                 EngineRules rules) {
-  return tests.empty() || rules.has(quirk::failing_tests_unread) ? end : signature_of_tests(tests);
+std::string signature_of_command(const std::vector<FailingTest>& tests, const std::string& end) {
+  return tests.empty() ? end : signature_of_tests(tests);
 }
 
 std::string switch_lines(const RecentSwitches& switches) {
@@ -92,8 +90,7 @@ std::string CommandOutput::text(std::vector<FailingTest> tests) const {
   return out + goroutines_.text() + switch_lines(switches_);
 }
 
-NodeError CommandOutput::failed_exit(const ProgramOutput& end, Duration runtime,
-                                     EngineRules rules) {
+NodeError CommandOutput::failed_exit(const ProgramOutput& end, Duration runtime) {
   std::vector<FailingTest> tests = finish();
   if (!tests.empty() && end.end != ProgramEnd::exited) {
     tests.push_back({"(the command " + end.why_ended + ")", ""});
@@ -104,15 +101,15 @@ NodeError CommandOutput::failed_exit(const ProgramOutput& end, Duration runtime,
                        " of virtual time." + text(tests);
   if (!end.gaps.empty())
     reason += "\nThe cause may be that Ordain refused " + join(end.gaps, ", ") + ".";
-  return {kExitsWith0, reason, signature_of_command(tests, end.why_ended, rules)};
+  return {kExitsWith0, reason, signature_of_command(tests, end.why_ended)};
 }
 
-NodeError CommandOutput::overdue(Duration limit, EngineRules rules) {
+NodeError CommandOutput::overdue(Duration limit) {
   std::vector<FailingTest> tests = finish();
   if (!tests.empty()) tests.push_back({"(the command did not exit)", ""});
   return {kExitsWith0,
           had_not_exited(limit) + ". If it is only slow, raise --time-limit." + text(tests),
-          signature_of_command(tests, "hang", rules)};
+          signature_of_command(tests, "hang")};
 }
 
 NodeUndecided CommandOutput::overdue_before_go(Duration limit) {

@@ -46,8 +46,8 @@ class CommandOutput {
   std::string lack_of_tests() const { return test_count_.lack_of_tests(); }
 
   // Each of these ends the output. The first two return the violation of kExitsWith0.
-  NodeError failed_exit(const ProgramOutput& end, Duration runtime, EngineRules rules);
-  NodeError overdue(Duration limit, EngineRules rules);
+  NodeError failed_exit(const ProgramOutput& end, Duration runtime);
+  NodeError overdue(Duration limit);
   NodeUndecided overdue_before_go(Duration limit);
 
  private:

@@ -81,7 +81,7 @@ void Server::handle_deadline_of_job(Ctx& ctx) {
   interference_.reach_time_limit(limit);
   if (limit == ctx.config().layout->limit_before_go_timeout)
     throw command_output_.overdue_before_go(limit);
-  throw command_output_.overdue(limit, ctx.config().host.rules);
+  throw command_output_.overdue(limit);
 }
 
 // A job must tolerate the failures of its workers, so only its own end and result count.
@@ -90,8 +90,7 @@ void Server::handle_exit_with_job(const ProgramOutput& output, Ctx& ctx) {
     const Duration runtime = ctx.monotonic() - started_at_;
     constexpr int kNoTestsCollected = 5;  // the status of pytest, and of unittest from Python 3.12
     const bool lacks_tests = output.exit_status == kNoTestsCollected && !lack_of_tests().empty();
-    if (output.exit_status != 0 && !lacks_tests)
-      throw command_output_.failed_exit(output, runtime, ctx.config().host.rules);
+    if (output.exit_status != 0 && !lacks_tests) throw command_output_.failed_exit(output, runtime);
     host_.stay_idle();
     ctx.fact_urgent(JobEnded{});
     return ctx.fact_urgent(JobChecked{});

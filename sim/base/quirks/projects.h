@@ -17,8 +17,6 @@ inline constexpr Quirk read_only_data_folders = ended_by("0.12");
 inline constexpr Quirk finished_servers_crash = ended_by("0.12");
 // A job without other servers and without "output" is a batch job, and no lone command.
 inline constexpr Quirk lone_job_is_batch_job = ended_by("0.13");
-// A lone command's failures are told apart only by how it has ended.
-inline constexpr Quirk failing_tests_unread = ended_by("0.14");
 // `go test` gets no test flags from GOFLAGS, and fails at the time limit whatever its -timeout is.
 inline constexpr Quirk go_settings_unread = ended_by("0.14");
 // A lone command inherits only PATH, and gets PYTHONUSERBASE if the caller has ~/.local/lib.
