@@ -62,7 +62,7 @@ void Host::mount(const HostSettings& settings, const Durable* contents, const Fi
 
 ProgramStart Host::prepare(HostOptions options, Ctx& ctx) {
   options_ = std::move(options);
-  tail_ = StderrTail(options_.log_name, !settings_.rules.has(quirk::logged_errors_ignored));
+  tail_ = StderrTail(options_.log_name);
   ProgramStart how;
   if (settings_.rules.has(quirk::restart_seeds_by_time))
     options_.restart_seeds = SteppedProgram::RestartSeeds::by_time;

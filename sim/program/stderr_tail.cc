@@ -84,12 +84,9 @@ std::vector<std::string> StderrTail::take(const std::string& text, bool last) {
     if (lines_.size() == kTailLines) lines_.erase(lines_.begin());
     lines_.push_back(shortened(line, kTailLineBytes));
     if (!last && !now_) continue;
-    if (reads_logged_errors_) {
-      if (recent_.size() == kRecentLines) recent_.pop_front();
-      recent_.emplace_back(now_.value_or(0), shortened(line, kClueBytes));
-    }
-    if (std::exchange(follows_error_, false) && reads_logged_errors_ &&
-        continues_error(error_line_, line)) {
+    if (recent_.size() == kRecentLines) recent_.pop_front();
+    recent_.emplace_back(now_.value_or(0), shortened(line, kClueBytes));
+    if (std::exchange(follows_error_, false) && continues_error(error_line_, line)) {
       error_line_ += ' ' + lines_.back();
     } else if (names_an_error(line)) {
       error_line_ = lines_.back();

@@ -17,9 +17,7 @@ inline constexpr std::string_view kFactPrefix = "ordain-fact ";  // the tail omi
 
 class StderrTail {
  public:
-  // Without `reads_logged_errors`, only a runtime's uncaught error identifies a crash.
-  explicit StderrTail(const char* name = "standard error", bool reads_logged_errors = true)
-      : name_(name), reads_logged_errors_(reads_logged_errors) {}
+  explicit StderrTail(const char* name = "standard error") : name_(name) {}
 
   // Takes the text of one step, and returns the lines that it completes.
   std::vector<std::string> take(const std::string& text, bool last);
@@ -36,7 +34,6 @@ class StderrTail {
 
  private:
   const char* name_;
-  bool reads_logged_errors_;
   std::string partial_;
   std::vector<std::string> lines_;  // the last few, shortened
   std::string error_line_;          // the last line that names an uncaught error

@@ -7,9 +7,8 @@
 namespace ordain::programs {
 namespace {
 
-std::string signature_after(const std::string& log, bool is_deliberate = true,
-                            bool reads_logged_errors = true) {
-  hosting::StderrTail tail("log", reads_logged_errors);
+std::string signature_after(const std::string& log, bool is_deliberate = true) {
+  hosting::StderrTail tail("log");
   tail.take(log, true);
   return tail.crash("", "", is_deliberate).signature();
 }
@@ -31,7 +30,6 @@ TEST(CrashSignatures, DifferentCausesDiffer) {
     const std::string second = before + "no manifest" + after;
     EXPECT_NE(signature_after(first), signature_after(second)) << first;
     EXPECT_EQ(signature_after(first), signature_after("up\n" + before + "bad checksum 2" + after));
-    EXPECT_EQ(signature_after(first, true, false), signature_after(second, true, false)) << first;
   }
 }
 
