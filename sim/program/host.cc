@@ -229,7 +229,7 @@ ProgramOutput Host::finish_step(ProgramOutput output, Ctx& ctx) {
   kernel_ = output.kernel;
   note_failed_calls(output, ctx);
   for (const LoopbackPort& port : output.loopback_ports) ctx.order(Payload::make(port));
-  if (!settings_.rules.has(quirk::untimed_log_tail)) tail_.set_time(ctx.monotonic().ns);
+  tail_.set_time(ctx.monotonic().ns);
   for (const std::string& call : output.refused) {
     ctx.remark(Remark::refusal, "refused " + call);
     if (refused_.size() == kRefusalsKept) refused_.erase(refused_.begin());

@@ -19,8 +19,6 @@ inline constexpr Quirk no_program_machine = ended_by("0.8");
 inline constexpr Quirk kill_resets_kernel = ended_by("0.8");
 // The seed of every restarted program depends on the time.
 inline constexpr Quirk restart_seeds_by_time = ended_by("0.8");
-// A crash's error line counts only if the program's last step wrote it.
-inline constexpr Quirk untimed_log_tail = ended_by("0.8");
 // Any sync commits all names and its whole file, a size never reaches the disk without its data,
 // a power loss resets modification times, and the default file system is always ext4.
 inline constexpr Quirk syncs_commit_everything = ended_by("0.11");
