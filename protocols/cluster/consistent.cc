@@ -8,7 +8,6 @@
 #include "protocols/cluster/config.h"
 #include "protocols/cluster/judge_history.h"
 #include "protocols/cluster/messages.h"
-#include "sim/base/quirks/program_tests.h"
 #include "sim/check/declared_model.h"
 #include "sim/check/named_call.h"
 #include "sim/check/verdict/prefix_checks.h"
@@ -48,8 +47,7 @@ class Consistent final : public PropertyOf<Consistent> {
   void on_operation(const OpRecord& record, Report& report) override {
     history_.push_back(record);
     if (check::is_polled_model(check::named_call(record.op)->model)) return;
-    if (!rules_.has(quirk::no_prefix_checks) && prefixes_.is_due_after(record.op) &&
-        report.violations().empty() && !may_be_application()) {
+    if (prefixes_.is_due_after(record.op) && report.violations().empty() && !may_be_application()) {
       judge(check::verdict::TestRule::prefix, report);
     }
   }

@@ -119,8 +119,7 @@ class HistoryProperty final : public PropertyOf<HistoryProperty> {
 
  private:
   bool checks_prefixes() const {
-    return !settings_.host.rules.has(quirk::no_prefix_checks) &&
-           row_->rule == TestRule::consistency && !is_counter(settings_.workload);
+    return row_->rule == TestRule::consistency && !is_counter(settings_.workload);
   }
   void apply(TestRule rule, Report& report) const {
     try {

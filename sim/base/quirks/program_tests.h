@@ -6,8 +6,6 @@
 // NOLINTBEGIN(readability-identifier-naming): the names are spelled like enumerators
 namespace ordain::quirk {
 
-// A history is checked only at the end of the run.
-inline constexpr Quirk no_prefix_checks = ended_by("0.8");
 // Operations that do not fit the inferred model violate `well_formed`, and that model also checks
 // the prefixes of a history.
 inline constexpr Quirk model_required = ended_by("0.10");
