@@ -32,8 +32,6 @@ inline constexpr Quirk strict_raft_reports = ended_by("0.8");
 inline constexpr Quirk faults_share_boot_seed = ended_by("0.11");
 // --until-failure also stops at a run in which too few operations succeeded.
 inline constexpr Quirk idle_run_ends_search = ended_by("0.11");
-// A cluster without faults passes although its first success comes after the time limit.
-inline constexpr Quirk late_clusters_pass = ended_by("0.14");
 // A scenario without "workload_version": 2 has the first workloads, with no closing operations.
 // With that key, a lab counts those operations as progress.
 inline constexpr Quirk first_workloads = ended_by("0.15");

@@ -1,6 +1,5 @@
 #include "sim/check/conclusion/rules.h"
 
-#include "sim/base/quirks/program_tests.h"
 #include "sim/base/quirks/simulator.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
@@ -34,7 +33,7 @@ constexpr const char* kSlowStart =
 // Faults may block a correct cluster for a whole run, so `progress` judges such runs together.
 std::string before_healing(const RuleInput& in) {
   if (in.ok_before_healing > 0 || in.has_faults) return "";
-  if (in.ok_after_healing == 0 || in.engine.has(quirk::late_clusters_pass)) return "";
+  if (in.ok_after_healing == 0) return "";
   return std::string("the first operation succeeded only after the time limit") + kSlowStart;
 }
 

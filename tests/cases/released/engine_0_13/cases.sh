@@ -60,13 +60,10 @@ case_continued_campaign() { # slow
   holds "r['resumed_runs'] == 11 and r['runs'] > 1000"
 }
 
-# A saved run still passes although its cluster began to work only after the time limit.
+# A saved pass is undecided if its cluster began to work only after the time limit.
 case_late_cluster() {
   needs_runner
   cd quirks/late_clusters_pass || exit
-  replays repro.json --cluster .
-  exits 0 "$ORDAIN" run repro.json --cluster .
-  sed -i 's/"0.13"/"0.14"/' repro.json
-  exits 1,4 "$ORDAIN" run repro.json --cluster .
+  exits 4 "$ORDAIN" run repro.json --cluster .
   grep -q 'only after the time limit' <(tr -s ' \n' ' ' <stdout)
 }
