@@ -46,8 +46,6 @@ inline constexpr Quirk own_messages_survive_crashes = ended_by("0.12");
 inline constexpr Quirk foreign_exceptions_abort = ended_by("0.13");
 // Properties believe a restarted node that reports no open vote, or a lost disk.
 inline constexpr Quirk recovery_reports_trusted = ended_by("0.13");
-// A run or a search may pass although it sent no message and checked nothing.
-inline constexpr Quirk passes_without_input = ended_by("0.11");
 // A sampled fault may get a target that it cannot affect, such as a node's link to itself.
 inline constexpr Quirk ineffective_targets = ended_by("0.11");
 // A twin lacks the timers that its server set before it became Byzantine.

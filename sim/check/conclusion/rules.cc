@@ -46,9 +46,7 @@ std::string damage(const RuleInput& in) {
 }
 
 bool may_show_blocking(const RuleInput& in) {
-  if (in.subject != TestSubject::protocol) return false;
-  return in.may_be_idle ||
-         (in.engine.has(quirk::passes_without_input) && !in.is_search && in.evidence->runs == 1);
+  return in.subject == TestSubject::protocol && in.may_be_idle;
 }
 
 std::string progress(const RuleInput& in) {
@@ -217,7 +215,7 @@ constexpr RuleRow kRules[] = {
     {Id::damage, undecided, At::campaign, programs, Lack::nothing, damage},
     {Id::progress, undecided, At::campaign, all, Lack::results, progress, engine_0_8},
     {Id::every_kind, undecided, At::campaign, protocol, Lack::results, every_kind, engine_0_10},
-    {Id::input, undecided, At::campaign, protocol, Lack::results, missing_input, engine_0_11},
+    {Id::input, undecided, At::campaign, protocol, Lack::results, missing_input},
     {Id::time_scales, undecided, At::campaign, protocol, Lack::nothing, time_scales},
     {Id::property_input, undecided, At::campaign, all, Lack::results, property_input},
     {Id::faults, undecided, At::campaign, all, Lack::results, faults},
@@ -228,7 +226,6 @@ constexpr RuleRow kRules[] = {
 bool applies(const RuleRow& row, const RuleInput& in) {
   if ((row.subjects >> static_cast<int>(in.subject) & 1) == 0) return false;
   if (row.since == engine_0_10) return !in.engine.has(quirk::liveness_of_writes_and_reads);
-  if (row.since == engine_0_11) return !in.engine.has(quirk::passes_without_input);
   return row.since == always || !in.engine.has(quirk::idle_tests_pass);
 }
 

@@ -32,7 +32,7 @@ struct RuleInput {
   bool is_unanswered = false, has_faults = false, has_disk_faults = false;
   // Of a campaign.
   const Evidence* evidence = nullptr;
-  bool has_disk_budget = true, may_be_blocked = false, is_search = false;
+  bool has_disk_budget = true, may_be_blocked = false;
   bool has_uncounted_faults = false;  // beyond those of Evidence::faults
   bool takes_clients = false;         // the protocol has a workload
   bool is_single_run = false;         // not a series, even of one seed
@@ -52,7 +52,7 @@ struct RuleInput {
 
 struct RuleRow {
   enum Subjects : uint8_t { protocol = 1, workload = 2, cluster = 4, programs = 6, all = 7 };
-  enum Since : uint8_t { always, engine_0_8, engine_0_10, engine_0_11 };
+  enum Since : uint8_t { always, engine_0_8, engine_0_10 };
 
   VerdictRule rule;
   api::Status status;

@@ -163,7 +163,6 @@ Tally::Tally(const Scenario& scenario, Kind kind)
   if (input_.subject == TestSubject::cluster) cluster_clients_ = scenario.nodes.clients();
   outcome_.name = scenario.name;
   outcome_.expects_violation = kind == Kind::search && expect_.verdict == Verdict::violation;
-  input_.is_search = kind == Kind::search && !draws_story(scenario.tree);  // which needs no fault
   input_.is_single_run = kind == Kind::single || kind == Kind::shrunk;
   for (const ScenarioGroup& group : scenario.groups) {
     input_.group_work.push_back(work_of_group(group.name, true));

@@ -172,7 +172,7 @@ case_explore_without_response() {
   passes "${elect[@]}" --operations 0
 }
 
-# A commit protocol that never begins a transaction is undecided for every command, but not under
+# A commit protocol that never begins a transaction is undecided for every command, also under
 # older rules.
 case_crashes_without_transactions() {
   echo '{"protocol": "two_phase_commit", "nodes": 3, "faults": [{"every": "1s", "crash": "any", "for": "100ms"}]}' >s.json
@@ -181,7 +181,7 @@ case_crashes_without_transactions() {
   lacks_input explore s.json --crashes 2
   lacks_input fuzz s.json --runs 4 --jobs 2 --resume r
   lacks_input fuzz s.json --runs 4 --resume r
-  passes run s.json --set '/fault_semantics="0.10"'
+  lacks_input run s.json --set '/fault_semantics="0.10"'
 }
 
 # A scenario that is only about elections or placement passes, even without a message, if a property
@@ -204,7 +204,7 @@ case_groups_without_clients() {
   for file in store.json raft.json; do
     passes run $file --seed 1
     holds 'r["operations"]["ok"] > 0'
-    passes run $file --seed 1 --set '/fault_semantics="0.10"'
+    exits 0,4 "$ORDAIN" run $file --seed 1 --set '/fault_semantics="0.10"' --format json
     holds 'r["operations"]["invoked"] == 0'
   done
   lacks_input run store.json --set /clients/count=0

@@ -156,10 +156,8 @@ case_released_undecided_shard() {
   holds "r['runs'] == 1"
 }
 
-# Idle replicated sites pass only under old rules. The reason does not deny their heartbeats.
+# Idle replicated sites are undecided. The reason does not deny their heartbeats.
 case_idle_replicated_sites() {
-  exits 0 "$ORDAIN" fuzz two_phase_commit/replicated_sites --runs 1 --quiet --set /clients/count=0 \
-    --set '/fault_semantics="0.10"'
   exits 4 "$ORDAIN" fuzz two_phase_commit/replicated_sites --runs 1 --quiet --set /clients/count=0
   grep -q 'no client ran an operation' stdout
 }

@@ -78,7 +78,7 @@ case_blocked_group() {
     '"groups": {"a": '"$group"', "b": '"$group"'}, "faults": [{"at": "0s", "crash": "all of b"}]'
   exits 4 "$ORDAIN" fuzz s.json --runs 2 --seed 1; says 'no operation in group b succeeded'
   exits 4 "$ORDAIN" run s.json; says 'no operation in group b succeeded'
-  for setting in '/faults=[]' /expect/blocked=true '/fault_semantics="0.10"'; do
+  for setting in '/faults=[]' /expect/blocked=true; do
     exits 0 "$ORDAIN" fuzz s.json --runs 2 --seed 1 --set "$setting"
   done
 }
