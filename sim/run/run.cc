@@ -56,10 +56,9 @@ Run::Run(const RunSpec& spec, uint64_t seed, RunOptions options)
       policy_(spec),
       healer_(std::make_shared<const detail::Healer>(spec, policy_->traits().needs_sound_quorum)),
       limits_(effective_limits(spec, world_.size())),
-      engine_(spec.rules()),
       long_settings_(spec.long_settings),
       expected_violation_(spec.expected_violation),
-      needs_response_(!engine_.has(quirk::liveness_without_requests)),
+      needs_response_(!spec.rules().has(quirk::liveness_without_requests)),
       is_disturbed_(!swarm_.on.empty()) {
   result_.seed = seed;
   world_.choices().set_strategy(options_.strategy);

@@ -189,7 +189,6 @@ class Run {
   detail::OwnedPolicy policy_;
   std::shared_ptr<const detail::Healer> healer_;
   RunLimits limits_;
-  EngineRules engine_;
   std::vector<SettingTime> long_settings_;
   std::string expected_violation_;
   RunResult result_;

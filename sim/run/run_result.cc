@@ -67,7 +67,7 @@ void Run::apply_run_rules() {
   if (policy_->traits().response_replaces_operations && !phases_.is_liveness_cancelled() &&
       report().has_response())
     return;
-  RuleInput input{world_.groups().subject(), engine_};
+  RuleInput input{world_.groups().subject()};
   input.ok_after_healing = result_.liveness.ok_operations;
   input.ok_before_healing = result_.operations.ok - input.ok_after_healing;
   input.is_unanswered = phases_.liveness().on && is_unanswered();

@@ -30,8 +30,6 @@ inline constexpr Quirk fixed_time_scale = ended_by("0.10");
 inline constexpr Quirk settings_are_no_waits = ended_by("0.11");
 // Clients issue no fresh operations after healing, and liveness requires no response.
 inline constexpr Quirk liveness_without_requests = ended_by("0.8");
-// A test may pass although no request is answered, or none succeeds before healing.
-inline constexpr Quirk idle_tests_pass = ended_by("0.8");
 // The limit on messages in flight does not depend on the number of nodes.
 inline constexpr Quirk fixed_message_limit = ended_by("0.8");
 // Liveness requires only a write and a read, and a kind of operation need never succeed.

@@ -1,6 +1,5 @@
 #include "sim/check/conclusion/rules.h"
 
-#include "sim/base/quirks/simulator.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/check/conclusion/account_text.h"
@@ -183,7 +182,6 @@ using At = RuleScope;
 using Lack = RunLack;
 using enum api::Status;
 using enum RuleRow::Subjects;
-using enum RuleRow::Since;
 
 constexpr RuleRow kRules[] = {
     {Id::determinism, nondeterministic},
@@ -207,14 +205,14 @@ constexpr RuleRow kRules[] = {
     {Id::final_reads, undecided, At::history, programs, Lack::recovery, final_reads},
     {Id::recovery, undecided, At::reported, cluster, Lack::recovery},
     {Id::updates_recover, undecided, At::recovery, workload, Lack::recovery, read_only},
-    {Id::responses, undecided, At::run, all, Lack::results, responses, engine_0_8},
+    {Id::responses, undecided, At::run, all, Lack::results, responses},
     {Id::disk_faults, undecided, At::run, programs, Lack::results, disk_faults},
     {Id::after_healing, undecided, At::run, cluster, Lack::recovery, after_healing},
     {Id::before_healing, undecided, At::run, cluster, Lack::results, before_healing},
     {Id::reach, undecided},
     {Id::damage, undecided, At::campaign, programs, Lack::nothing, damage},
-    {Id::progress, undecided, At::campaign, all, Lack::results, progress, engine_0_8},
-    {Id::every_kind, undecided, At::campaign, protocol, Lack::results, every_kind, engine_0_10},
+    {Id::progress, undecided, At::campaign, all, Lack::results, progress},
+    {Id::every_kind, undecided, At::campaign, protocol, Lack::results, every_kind},
     {Id::input, undecided, At::campaign, protocol, Lack::results, missing_input},
     {Id::time_scales, undecided, At::campaign, protocol, Lack::nothing, time_scales},
     {Id::property_input, undecided, At::campaign, all, Lack::results, property_input},
@@ -224,9 +222,7 @@ constexpr RuleRow kRules[] = {
 };
 
 bool applies(const RuleRow& row, const RuleInput& in) {
-  if ((row.subjects >> static_cast<int>(in.subject) & 1) == 0) return false;
-  if (row.since == engine_0_10) return !in.engine.has(quirk::liveness_of_writes_and_reads);
-  return row.since == always || !in.engine.has(quirk::idle_tests_pass);
+  return (row.subjects >> static_cast<int>(in.subject) & 1) != 0;
 }
 
 }  // namespace

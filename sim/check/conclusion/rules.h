@@ -1,7 +1,6 @@
 // The table of the rules that can keep a test from passing (tools/docs/architecture.md).
 #pragma once
 
-#include "sim/base/rule_versions.h"
 #include "sim/check/conclusion/conclusion.h"
 #include "sim/check/verdict/check_plan.h"
 #include "sim/core/group.h"
@@ -21,10 +20,9 @@ enum class RuleScope : uint8_t { reported, input, history, recovery, run, campai
 // lack results, but not its recovery.
 enum class RunLack : uint8_t { nothing, results, recovery };
 
-// The values that rules read. The caller sets the first two, and those of its scope.
+// The values that rules read. The caller sets the first, and those of its scope.
 struct RuleInput {
   TestSubject subject = TestSubject::protocol;
-  EngineRules engine{};
   const check::History* history = nullptr;
   const check::verdict::TestPlan* plan = nullptr;
   // Of a run.
@@ -52,7 +50,6 @@ struct RuleInput {
 
 struct RuleRow {
   enum Subjects : uint8_t { protocol = 1, workload = 2, cluster = 4, programs = 6, all = 7 };
-  enum Since : uint8_t { always, engine_0_8, engine_0_10 };
 
   VerdictRule rule;
   api::Status status;
@@ -60,7 +57,6 @@ struct RuleRow {
   Subjects subjects = all;  // a bit for each TestSubject
   RunLack lack = RunLack::nothing;
   std::string (*objection)(const RuleInput&) = nullptr;  // returns "" if the rule is kept
-  Since since = always;
 };
 
 const RuleRow& row_of(VerdictRule rule);

@@ -178,7 +178,7 @@ Ruling workload_consistency(const Judgement& judged, const TestPlan& plan) {
   if (is_log || judged.state_model == Model::Set || judged.state_model == Model::Counter) {
     if (!has_final_read(judged.history, plan)) return Ruling::too_few_results(kNoFinalReads);
     const std::string unread =
-        objections::final_reads({TestSubject::workload, {}, &judged.history, &plan});
+        objections::final_reads({TestSubject::workload, &judged.history, &plan});
     if (!unread.empty()) return Ruling::too_few_results(unread);
   }
   if (judged.answer == Answer::Holds) return {};

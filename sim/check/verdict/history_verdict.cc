@@ -133,7 +133,7 @@ Ruling rule_on_prefix(const CheckRequest& request, const TestPlan& plan, const H
 Ruling rule_on_successes(const History& history, const TestPlan& plan, RuleScope first,
                          RuleScope last) {
   const TestSubject subject = plan.workload.empty() ? TestSubject::cluster : TestSubject::workload;
-  std::vector<VerdictReason> objections = apply_rules({subject, {}, &history, &plan}, first, last);
+  std::vector<VerdictReason> objections = apply_rules({subject, &history, &plan}, first, last);
   Ruling out = objections.empty() ? Ruling{} : Ruling::too_few_results(objections.front().text);
   out.objections = std::move(objections);
   return out;

@@ -156,7 +156,7 @@ bool has_violation(const ScenarioOutcome& outcome) {
 
 Tally::Tally(const Scenario& scenario, Kind kind)
     : kind_(kind),
-      input_{scenario.nodes.subject(), scenario.rules()},
+      input_{scenario.nodes.subject()},
       expect_(scenario.expect),
       draws_settings_(scenario.tree.at_pointer("/swarm/config") != nullptr),
       is_lone_command_(is_lone_command(scenario)) {
