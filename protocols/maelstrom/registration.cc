@@ -354,9 +354,8 @@ std::vector<std::unique_ptr<NodeTable>> build_cluster(
   server.roster = settings->roster;
   server.launcher = launcher;
   server.declarations = settings->declarations;
-  server.tracks_messages =
-      (settings->reports != Reports::none && !plan.rules().has(quirk::reports_without_messages)) ||
-      (server.declarations && server.declarations->needs_messages());
+  server.tracks_messages = settings->reports != Reports::none ||
+                           (server.declarations && server.declarations->needs_messages());
   server.cold_start = plan.cold_start;
   server.host = settings->host;
   server.is_thorough = server.host.offsets_clocks = settings->is_thorough();

@@ -23,8 +23,6 @@ inline constexpr Quirk short_crashes_overlooked = ended_by("0.11");
 inline constexpr Quirk restart_needs_no_ready_log = ended_by("0.8");
 // Patterns are not matched against the unfinished last line of a server's log.
 inline constexpr Quirk unfinished_lines_ignored = ended_by("0.8");
-// Reported Raft and commit facts are not compared with the messages that were sent.
-inline constexpr Quirk reports_without_messages = ended_by("0.8");
 // Reported Raft facts get no allowance for recovery or unreported terms, and votes count only in
 // terms in which the leader reported one.
 inline constexpr Quirk strict_raft_reports = ended_by("0.8");
