@@ -2,7 +2,6 @@
 
 #include <unistd.h>
 
-#include "sim/base/quirks/campaigns.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/guided_run.h"
 #include "sim/explore/campaign/time_limit.h"
@@ -77,9 +76,9 @@ namespace {
 
 constexpr uint64_t kAnswerNote = 0, kSettingsNote = 1;
 
-bool is_lost_again(const std::vector<WorkResult>& results, const Scenario& scenario) {
-  if (results.empty() || results.front().end == WorkResult::End::answered) return false;
-  return !results.front().was_advancing || scenario.rules().has(quirk::slow_runs_hang);
+bool is_lost_again(const std::vector<WorkResult>& results) {
+  return !results.empty() && results.front().end != WorkResult::End::answered &&
+         !results.front().was_advancing;
 }
 
 std::vector<WorkResult> run_noting_answers(const RunOrder& order, WorkerLimits limits,
@@ -142,7 +141,7 @@ void recover_choices(const RunOrder& order, const WorkerLimits& limits, RunSumma
   const TimeLimit least(milliseconds(300));  // most runs have made all their choices by then
   const auto ends = [&] { return least.has_ended(TimeLimit::Work::new_runs) && stop && stop(); };
   const std::vector<WorkResult> results = run_noting_answers(order, limits, ends, lost);
-  if (lost.violations.empty() || !is_lost_again(results, order.scenario)) return;
+  if (lost.violations.empty() || !is_lost_again(results)) return;
   const Violation again = violation_of(results.front());  // it also names the handler
   if (again.fingerprint == lost.violations.front().fingerprint) lost.violations.front() = again;
 }
@@ -151,7 +150,7 @@ std::optional<RunSummary> rerun_lost(const RunOrder& order, const WorkerLimits& 
                                      const std::function<bool()>& stop) {
   RunSummary choices;
   const std::vector<WorkResult> results = run_noting_answers(order, limits, stop, choices);
-  if (!is_lost_again(results, order.scenario)) return std::nullopt;
+  if (!is_lost_again(results)) return std::nullopt;
   RunSummary out = lost_run(order.index, seed_of_run(order), results.front());
   out.settings = std::move(choices.settings);
   out.answered = std::move(choices.answered);
@@ -176,7 +175,7 @@ std::optional<Violation> replay_lost(const Scenario& scenario, const Registry& r
   if (results.empty()) return std::nullopt;
   if (results.front().end == WorkResult::End::answered && !results.front().answer.empty())
     return violation_of({WorkResult::End::crashed, results.front().answer});
-  if (!is_lost_again(results, scenario)) return std::nullopt;
+  if (!is_lost_again(results)) return std::nullopt;
   return violation_of(results.front());
 }
 

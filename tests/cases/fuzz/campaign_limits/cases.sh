@@ -8,12 +8,11 @@ case_slow_run() {
   test ! -e ordain-failures
 }
 
-# A slow run that 0.11 saved as no_hang still replays, but not under the current rules.
+# A slow run that 0.11 saved as no_hang opens, and is no failure.
 case_saved_slow_run() {
   repro=$SCENARIOS/../tests/released/0.11/quirks/slow_runs_hang.json
-  exits 0 "$ORDAIN" replay "$repro"
-  grep -q 'REPRODUCED: the saved violation of no_hang' stdout
-  exits 1 "$ORDAIN" replay "$repro" --set '/fault_semantics="0.12"'
+  exits 1 "$ORDAIN" replay "$repro"
+  grep -q 'did not reproduce' stdout
   exits 1 "$ORDAIN" replay "$repro" --set /duration=1ms
   exits 1 "$ORDAIN" shrink "$repro"
 }
