@@ -97,7 +97,7 @@ void Client::record(const std::string& text, Ctx& ctx) {
       const bool had_own_workload = operations_.has_own_workload();
       const OpEvent op = operations_.read(line);
       if (!had_own_workload && operations_.has_own_workload() &&
-          may_lack_model(ctx.config().layout->check, ctx.config().host.rules))
+          may_lack_model(ctx.config().layout->check))
         ctx.fact(OwnWorkload{});
       if (const auto& rounds = operations_.rounds())
         final_.request_rounds(*rounds, ctx.config(), ctx);

@@ -71,13 +71,13 @@ class Consistent final : public PropertyOf<Consistent> {
  private:
   // A later operation may then show that "read" and "write" are the application's own.
   bool may_be_application() const {
-    return (is_own_workload_ || has_other_check_) && may_lack_model(layout_->check, rules_);
+    return (is_own_workload_ || has_other_check_) && may_lack_model(layout_->check);
   }
 
   Judged judge(check::verdict::TestRule rule, Report& report) const {
     HistoryCheck how = layout_->check;
     how.model = check::model_in_force(how.model, history_);
-    return judge_history(history_, how, servers_, report, rule, rules_,
+    return judge_history(history_, how, servers_, report, rule,
                          is_own_workload_ && has_other_check_);
   }
 

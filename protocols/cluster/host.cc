@@ -4,7 +4,6 @@
 #include <memory>
 
 #include "protocols/cluster/known_failures.h"
-#include "sim/base/quirks/program_tests.h"
 #include "sim/base/quirks/runner.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
@@ -31,8 +30,7 @@ ProgramStart Host::prepare(const HostConfig& config, Ctx& ctx) {
   // The runs that determine a job's result report no failures, and also serve older engines.
   if (layout_->has_job && !layout_->job_reference && !layout_->is_lone_command) ignore_sanitizers();
   const std::string& model = layout_->check.model;
-  awaits_assertion_ = model == check::verdict::kNoModel ||
-                      (model.empty() && !config.host.rules.has(quirk::model_required));
+  awaits_assertion_ = model == check::verdict::kNoModel || model.empty();
   set_diskless_rules(config.host.rules);
   ProgramStart how = hosting::Host::prepare(
       {config.name(ctx.self()), config.layout->launcher, kStartSeeds, config.shuffle_threads,

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "sim/base/error.h"
-#include "sim/base/quirks/program_tests.h"
 #include "sim/check/declared_model.h"
 #include "sim/check/model/model.h"
 #include "sim/check/named_call.h"
@@ -75,13 +74,11 @@ Judged judge_successes(const check::verdict::Recording& recording, const History
 
 }  // namespace
 
-bool may_lack_model(const HistoryCheck& how, EngineRules rules) {
-  return how.as_map().items().empty() && !rules.has(quirk::model_required);
-}
+bool may_lack_model(const HistoryCheck& how) { return how.as_map().items().empty(); }
 
 Judged judge_history(const std::vector<OpRecord>& history, const HistoryCheck& how,
                      uint32_t servers, Report& report, check::verdict::TestRule rule,
-                     EngineRules rules, bool is_own_workload) {
+                     bool is_own_workload) {
   const bool is_prefix = rule == check::verdict::TestRule::prefix;
   check::verdict::Recording recording;
   for (const OpRecord& record : history) recording.add(record);
@@ -90,9 +87,7 @@ Judged judge_history(const std::vector<OpRecord>& history, const HistoryCheck& h
   if (how.model == check::verdict::kNoModel)
     return is_prefix ? Judged::without_model : judge_successes(recording, plan, report);
 
-  const bool is_guessed = how.model.empty() &&
-                          !check::verdict::is_isolation_property(how.property) &&
-                          !rules.has(quirk::model_required);
+  const bool is_guessed = how.model.empty() && !check::verdict::is_isolation_property(how.property);
   Report misfit;
   Report& refusals = is_guessed ? misfit : report;
   const auto other_keys = std::find_if(history.begin(), history.end(), [&](const OpRecord& record) {
@@ -101,7 +96,7 @@ Judged judge_history(const std::vector<OpRecord>& history, const HistoryCheck& h
   try {
     if (other_keys == history.end() || check::is_polled_model(how.model)) {
       auto ruling = judge_test(rule, recording.history(plan));
-      if (may_lack_model(how, rules) && ruling.kind == check::verdict::Ruling::Kind::violated) {
+      if (may_lack_model(how) && ruling.kind == check::verdict::Ruling::Kind::violated) {
         const std::string advice =
             "Ordain inferred the model from the operations' names. If they mean "
             R"(something else, set "check": {"model": "none"}.)";
@@ -123,7 +118,7 @@ Judged judge_history(const std::vector<OpRecord>& history, const HistoryCheck& h
   }
   if (!is_guessed || is_prefix) return Judged::by_model;
   // With standard names only, a faulty server's garbage must not turn the model off.
-  if (may_lack_model(how, rules) && std::any_of(history.begin(), history.end(), has_own_name))
+  if (may_lack_model(how) && std::any_of(history.begin(), history.end(), has_own_name))
     return judge_successes(recording, plan, report);
   report.undecided(kConsistent,
                    misfit.violations().empty()

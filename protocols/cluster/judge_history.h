@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "protocols/cluster/layout.h"
-#include "sim/base/rule_versions.h"
 #include "sim/check/property.h"
 #include "sim/check/verdict/history_verdict.h"
 
@@ -20,13 +19,13 @@ enum class Judged : uint8_t {
 };
 
 // Returns whether the cluster file leaves it open if any model applies.
-bool may_lack_model(const HistoryCheck& how, EngineRules rules);
+bool may_lack_model(const HistoryCheck& how);
 
 // Reports a violation of `consistent` or `well_formed`, or why the history decides nothing.
 // With `is_own_workload`, which requires may_lack_model(), a violated model decides nothing.
 Judged judge_history(const std::vector<OpRecord>& history, const HistoryCheck& how,
                      uint32_t servers, Report& report,
                      check::verdict::TestRule rule = check::verdict::TestRule::consistency,
-                     EngineRules rules = {}, bool is_own_workload = false);
+                     bool is_own_workload = false);
 
 }  // namespace ordain::cluster

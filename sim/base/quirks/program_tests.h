@@ -6,9 +6,6 @@
 // NOLINTBEGIN(readability-identifier-naming): the names are spelled like enumerators
 namespace ordain::quirk {
 
-// Operations that do not fit the inferred model violate `well_formed`, and that model also checks
-// the prefixes of a history.
-inline constexpr Quirk model_required = ended_by("0.10");
 // A client whose operations still fail after healing gets no more time.
 inline constexpr Quirk fixed_recovery_time = ended_by("0.8");
 // A cluster that stops working is undecided at its bound, and failing operations delay the final
