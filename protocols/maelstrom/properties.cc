@@ -289,8 +289,7 @@ std::vector<WorkloadProperty> workload_properties() {
                    return std::make_unique<LinearizableRegisters>(settings);
                  }});
   add_ledger<RaftLedger, RaftEvidence>(
-      Reports::raft, [](const Settings& test) { return RaftLedger(test.roster, test.host.rules); },
-      out);
+      Reports::raft, [](const Settings& test) { return RaftLedger(test.roster); }, out);
   add_ledger<CommitLedger, CommitEvidence>(
       Reports::commit, [](const Settings& test) { return CommitLedger(test.roster); }, out);
   return out;

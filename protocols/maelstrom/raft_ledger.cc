@@ -1,6 +1,5 @@
 #include "protocols/maelstrom/raft_ledger.h"
 
-#include "sim/base/quirks/program_tests.h"
 #include "sim/base/text.h"
 #include "sim/program/declared_fact.h"
 
@@ -60,7 +59,7 @@ Breach RaftLedger::hear(const Fact& fact, NodeId node) {
 void RaftLedger::crash(NodeId node) {
   if (node.value >= servers_.size()) return;
   servers_[node.value] = {};
-  servers_[node.value].is_recovering = !rules_.has(quirk::strict_raft_reports);
+  servers_[node.value].is_recovering = true;
 }
 
 // A server may lose a term in a crash if it has promised nothing in it.
@@ -108,9 +107,7 @@ Breach RaftLedger::elect(uint64_t term, NodeId node) {
     if (vote != votes_.end() ? vote->second == node : may_be_unreported) ++votes;
   }
   // A program need not report votes; RaftEvidence then counts its messages.
-  const bool reports_votes =
-      rules_.has(quirk::strict_raft_reports) ? votes_.contains({node, term}) : !votes_.empty();
-  if (reports_votes && 2 * votes <= servers_.size()) {
+  if (!votes_.empty() && 2 * votes <= servers_.size()) {
     return {"election_safety",
             "became the leader of term " + to_string(term) + " with the votes of only " +
                 to_string(votes) + " of " + to_string(servers_.size()) + " servers",
@@ -178,8 +175,6 @@ Breach RaftLedger::truncate(const Truncated& removal, NodeId node) {
     return {"leader_append_only",
             removed + " while it was the leader of term " + to_string(server.term)};
   }
-  if (surely_leads(server) && rules_.has(quirk::strict_raft_reports))
-    return {"leader_append_only", removed + when};
   // A stale leader may overwrite an entry that only a later leader has committed.
   const auto commit = commits_.find(from);
   const bool in_own_term =

@@ -15,7 +15,6 @@
 #include "protocols/maelstrom/facts.h"
 #include "protocols/maelstrom/message.h"
 #include "protocols/maelstrom/reported_log.h"
-#include "sim/base/rule_versions.h"
 #include "sim/check/hears.h"
 
 namespace ordain::maelstrom {
@@ -25,8 +24,7 @@ class RaftLedger {
   static std::vector<PropertyText> properties();
   static std::vector<const FactType*> facts() { return raft_facts(); }
 
-  explicit RaftLedger(const Roster& roster, EngineRules rules = {})
-      : servers_(roster.servers), roster_(roster), rules_(rules) {}
+  explicit RaftLedger(const Roster& roster) : servers_(roster.servers), roster_(roster) {}
   Breach hear(const Fact& fact, NodeId node);
   void crash(NodeId node);
   void heal() { goal_ = commits_.empty() ? 0 : commits_.rbegin()->first; }
@@ -91,7 +89,6 @@ class RaftLedger {
   // The terms in which servers restarted. The crash may have lost the report of a saved vote.
   std::set<std::pair<NodeId, uint64_t>> restarts_;
   Roster roster_;
-  EngineRules rules_;
 };
 
 }  // namespace ordain::maelstrom

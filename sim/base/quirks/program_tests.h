@@ -20,9 +20,6 @@ inline constexpr Quirk short_crashes_overlooked = ended_by("0.11");
 inline constexpr Quirk restart_needs_no_ready_log = ended_by("0.8");
 // Patterns are not matched against the unfinished last line of a server's log.
 inline constexpr Quirk unfinished_lines_ignored = ended_by("0.8");
-// Reported Raft facts get no allowance for recovery or unreported terms, and votes count only in
-// terms in which the leader reported one.
-inline constexpr Quirk strict_raft_reports = ended_by("0.8");
 // A fault during a shared boot takes its choices from the boot's seed.
 inline constexpr Quirk faults_share_boot_seed = ended_by("0.11");
 // --until-failure also stops at a run in which too few operations succeeded.
