@@ -42,8 +42,6 @@ inline constexpr Quirk no_cpu_time = ended_by("0.8");
 inline constexpr Quirk only_servers_nap = ended_by("0.8");
 // select and ppoll do not store the time that is left.
 inline constexpr Quirk timeouts_not_updated = ended_by("0.8");
-// A program's end counts as a crash even if a refused call may have caused it.
-inline constexpr Quirk gaps_excuse_nothing = ended_by("0.8");
 // Bypassing the cache makes the data of a failed sync durable, holes and removed files need no
 // space, and a full disk cuts a direct or aligned write at any byte.
 inline constexpr Quirk forgiving_disk = ended_by("0.10");

@@ -141,7 +141,7 @@ ProgramOutput TracedProgram::advance(const ProgramInput& input) {
     output.kernel = kernel_state(machine_);
     const std::string& log = recent_log_;
     if (output.exit_status != 0) check_failed_program(machine_, log);
-    if (!machine_.has(quirk::gaps_excuse_nothing)) output.gaps = machine_.gaps.suspects(log);
+    output.gaps = machine_.gaps.suspects(log);
   }
   return output;
 }
