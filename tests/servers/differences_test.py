@@ -92,7 +92,7 @@ class LeakChecker(Compiled):
         (self.folder / "run.sh").write_text('ASAN_OPTIONS=detect_leaks=1 exec ./main "$@"')
         self.assertIn("remove that option", flat(self.ordain("test -- sh run.sh", 4)))
         self.assertIn("heap-use-after-free", self.ordain("test -- sh run.sh freed", 1))
-        self.assert_only_old_rules_fail("")
+        self.assertIn("did not reproduce", self.ordain("replay repro.json --lenient -- ./main", 1))
 
     def test_another_sanitizer_has_none(self):
         self.build("leak_checker_fails", "-fsanitize=thread")

@@ -33,11 +33,11 @@ void add_sanitizer_report(Machine& machine, const Process& process, SanitizerRep
 }
 
 // The checker stops the other threads with ptrace, which a traced process cannot use.
-std::string variable_against_leak_check(const Machine& machine, const Process& process) {
+std::string variable_against_leak_check(const Process& process) {
   const bool has_checker =
       std::any_of(process.sanitizers.begin(), process.sanitizers.end(),
                   [](const MappedSanitizer& file) { return file.runtime->has_leak_checker(); });
-  if (!has_checker || machine.has(quirk::leak_checker_fails)) return "";
+  if (!has_checker) return "";
   return process.sanitizer_output.variable_against_leak_check();
 }
 
@@ -53,15 +53,14 @@ void find_sanitizer(Machine& machine, const Thread& thread, const std::string& l
   if (process.sanitizers.empty())
     process.sanitizer_output = SanitizerOutput(contents_of(proc_entry(process.real, "environ")));
   process.sanitizers.push_back({region.begin, region.end, region.file_offset, std::move(runtime)});
-  if (variable_against_leak_check(machine, process).empty()) return;
+  if (variable_against_leak_check(process).empty()) return;
   machine.skips_leak_check = true;
   if (process.sanitizer_output.leak_check().has_value()) machine.asks_for_leak_check = true;
 }
 
-std::string sanitizer_variables(const Machine& machine, const Process& process) {
+std::string sanitizer_variables(const Process& process) {
   if (process.sanitizers.empty()) return "";
-  return process.sanitizer_output.variable_for_stacks() +
-         variable_against_leak_check(machine, process);
+  return process.sanitizer_output.variable_for_stacks() + variable_against_leak_check(process);
 }
 
 bool is_call_of_sanitizer(const Process& process, const Tracee& tracee) {

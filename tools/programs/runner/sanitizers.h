@@ -17,7 +17,7 @@ void find_sanitizer(Machine& machine, const Thread& thread, const std::string& l
                     const MemoryRegion& region);
 
 // Returns the options that the process's runtimes must read before its own variables.
-std::string sanitizer_variables(const Machine& machine, const Process& process);
+std::string sanitizer_variables(const Process& process);
 
 // Returns whether a runtime, or a process that one has started, makes the thread's current call.
 bool is_call_of_sanitizer(const Process& process, const Tracee& tracee);

@@ -178,7 +178,7 @@ std::optional<HostFile> process_file(const Machine& machine, const ProcessPath& 
   if (name == "/cmdline" || name == "/environ") {
     if (process.status) return HostFile{};
     // Sanitizers read their options here, so the program's own variables need no change.
-    return HostFile{(name == "/environ" ? sanitizer_variables(machine, process) : "") +
+    return HostFile{(name == "/environ" ? sanitizer_variables(process) : "") +
                     contents_of(proc_entry(process.real, name.substr(1)))};
   }
   if (name == "/net/tcp" || name == "/net/tcp6" || name == "/net/udp" || name == "/net/udp6") {
