@@ -92,8 +92,6 @@ inline constexpr Quirk inexact_file_status = ended_by("0.14");
 // Folders are listed in sorted order, modes refuse nothing, the host's files show their real
 // inodes, make sees one date for the whole project, and a working directory is only a path.
 inline constexpr Quirk sorted_folders = ended_by("0.15");
-// SIGSTOP ends a lone command, although another process may continue it.
-inline constexpr Quirk stopped_command_fails = ended_by("0.14");
 // A lone command fails even if the random delays of its threads have used up its timeout.
 inline constexpr Quirk delays_excuse_nothing = ended_by("0.14");
 // Threads that read the clock and contend for a lock make a system call at each release.

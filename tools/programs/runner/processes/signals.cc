@@ -131,8 +131,7 @@ void send_signal(Machine& machine, Process& process, int thread_id, int signal,
                  const SignalOrigin& origin) {
   if (process.status) return;
   if (signal == SIGKILL) return end_process(machine, process, SIGKILL);
-  const bool may_continue = machine.is_lone_command && !machine.has(quirk::stopped_command_fails);
-  if (signal == SIGSTOP && process.id == machine.first_id && !may_continue) {
+  if (signal == SIGSTOP && process.id == machine.first_id && !machine.is_lone_command) {
     return machine.finish(ProgramEnd::killed, "was stopped by SIGSTOP");
   }
   if (signal == SIGSTOP || signal == SIGCONT) stop_or_continue(machine, process, signal);
