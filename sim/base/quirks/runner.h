@@ -79,8 +79,6 @@ inline constexpr Quirk eager_go_monitor = ended_by("0.10");
 inline constexpr Quirk no_naps_at_end_of_stream = ended_by("0.11");
 // A spinning thread takes its lock again before the waiter that it has woken can run.
 inline constexpr Quirk spinner_keeps_lock = ended_by("0.10");
-// Two brief spins count as one endless loop, even if the thread sleeps between them.
-inline constexpr Quirk separate_spins_add_up = ended_by("0.10");
 // A node has no name server, and looks up names only in /etc/hosts.
 inline constexpr Quirk no_name_server = ended_by("0.11");
 // glibc's malloc starts with its default thresholds, and so makes more mappings.

@@ -192,9 +192,7 @@ bool Watchdog::park_if_spinning(Thread& thread, SpinSearch search) {
   const int64_t now = machine_.clock.now, since = thread.spinning_since.value_or(now);
   thread.spinning_since = since;
   constexpr int64_t kRestBetweenSpins = kLongestSpin / 20;
-  if (since - thread.spin_nap_end > kRestBetweenSpins &&
-      !machine_.has(quirk::separate_spins_add_up))
-    thread.first_spin.reset();
+  if (since - thread.spin_nap_end > kRestBetweenSpins) thread.first_spin.reset();
   thread.first_spin = has_stalled_thread(machine_) ? now : thread.first_spin.value_or(now);
   thread.has_spun = true;
   thread.wait = {.deadline = {now + std::clamp((now - since) / 2, vdso::kLead, kLongestSpinNap)}};
