@@ -9,7 +9,6 @@
 #include "protocols/maelstrom/raft_evidence.h"
 #include "protocols/maelstrom/raft_ledger.h"
 #include "sim/base/error.h"
-#include "sim/base/quirks/program_tests.h"
 #include "sim/base/text.h"
 #include "sim/check/lin/run_property.h"
 #include "sim/check/verdict/prefix_checks.h"
@@ -94,7 +93,6 @@ class HistoryProperty final : public PropertyOf<HistoryProperty> {
   }
   void on_lifecycle(NodeId /*node*/, Lifecycle change, const FactEvent& /*place*/,
                     Report& /*report*/) override {
-    if (settings_.host.rules.has(quirk::short_crashes_overlooked)) return;
     if (change == Lifecycle::crashed) recording_.add_fault();
   }
   void on_heal(const std::vector<NodeId>& /*core*/) override { has_healed_ = true; }

@@ -14,8 +14,6 @@ inline constexpr Quirk stuck_clusters_undecided = ended_by("0.11");
 // A function has recovered once it succeeds for any key at any server. Clients get no rounds of
 // probes, and an operation is a poll if its name starts with "await".
 inline constexpr Quirk recovery_by_function = ended_by("0.12");
-// An update counts as free of faults if a server both crashes and restarts during it.
-inline constexpr Quirk short_crashes_overlooked = ended_by("0.11");
 // A restarted server need not log its ready line again.
 inline constexpr Quirk restart_needs_no_ready_log = ended_by("0.8");
 // Patterns are not matched against the unfinished last line of a server's log.
