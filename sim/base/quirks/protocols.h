@@ -34,8 +34,6 @@ inline constexpr Quirk partial_consensus_checks = ended_by("0.12");
 // Healing may stop Multi-Paxos servers that a story's unfinished join or leave needs. It also
 // ignores the servers that a property requires if that property is switched off.
 inline constexpr Quirk healing_ignores_requested_members = ended_by("0.12");
-// For Multi-Paxos's learned_implies_chosen, a vote on a lost disk makes a quorum with later ones.
-inline constexpr Quirk lost_votes_choose = ended_by("0.12");
 // A MapReduce worker keeps requesting map output although the master sends no more orders.
 inline constexpr Quirk fetches_outlive_jobs = ended_by("0.12");
 // The mutant mr.combiner_nonassoc also ignores "fails_at".

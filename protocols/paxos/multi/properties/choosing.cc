@@ -25,8 +25,7 @@ void Agreement::choose(uint64_t slot, const Ballot& ballot, uint64_t value, cons
                   at);
 }
 
-LearnedImpliesChosen::LearnedImpliesChosen(const Setting& setting)
-    : votes_(setting), keeps_lost_votes_(setting.rules.has(quirk::lost_votes_choose)) {}
+LearnedImpliesChosen::LearnedImpliesChosen(const Setting& setting) : votes_(setting) {}
 
 void LearnedImpliesChosen::on(const Accepted& vote, const FactEvent& at, Report&) {
   if (!votes_.accept(vote, at.node)) return;
@@ -48,8 +47,7 @@ void LearnedImpliesChosen::on(const Applied& applied, const FactEvent& at, Repor
   const Votes::Decision& decision = votes_.decision(applied.slot);
   if (decision.chosen() && decision.value == applied.value) return;
   // A leader may have counted a lost vote, and its report of that may still wait for its disk.
-  if (!decision.chosen() && !keeps_lost_votes_ && votes_.had_quorum(applied.slot, applied.value))
-    return;
+  if (!decision.chosen() && votes_.had_quorum(applied.slot, applied.value)) return;
   report.violated(name(),
                   name_of(at.node) + " executed a value" + in_slot(applied.slot) +
                       (decision.chosen() ? " that is not the chosen one"

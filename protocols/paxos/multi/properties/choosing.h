@@ -36,14 +36,11 @@ class LearnedImpliesChosen
   void on(const Accepted& vote, const FactEvent& at, Report&);
   void on(const Chosen& chosen, const FactEvent& at, Report& report);
   void on(const Applied& applied, const FactEvent& at, Report& report);
-  void on(const DiskLost&, const FactEvent& at, Report&) {
-    if (!keeps_lost_votes_) votes_.lose(at.node);
-  }
+  void on(const DiskLost&, const FactEvent& at, Report&) { votes_.lose(at.node); }
   void on(const Reconfigured& change, const FactEvent&, Report&) { votes_.reconfigure(change); }
 
  private:
   Votes votes_;
-  bool keeps_lost_votes_;
 };
 
 // Checked at the proposal or at the choice, whichever comes last.
