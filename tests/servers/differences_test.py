@@ -197,12 +197,10 @@ class FileStatus(Project):
                                              cwd=folder, text=True)
         self.assertEqual(self.output("test -- python3 -IS status.py"), native.splitlines())
 
-    def test_a_repro_of_0_13_keeps_the_permissions_of_the_owner(self):
+    def test_a_repro_of_a_wrong_mode_opens_and_no_longer_fails(self):
         shutil.copytree(QUIRKS / "inexact_file_status", self.folder, dirs_exist_ok=True)
-        replay = "replay repro.json --lenient {} -- sh mode.sh"
-        self.assertIn("REPRODUCED", self.ordain(replay.format("")))
         self.assertIn("did not reproduce",
-                      self.ordain(replay.format("--set fault_semantics=0.14"), 1))
+                      self.ordain("replay repro.json --lenient -- sh mode.sh", 1))
 
     def test_a_refusal_at_the_root_is_not_blamed_for_every_slash(self):
         report = self.ordain("test -- sh -c 'rmdir / 2>/dev/null; sleep 9; echo a/b; false'", 1)

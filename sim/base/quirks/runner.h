@@ -85,8 +85,6 @@ inline constexpr Quirk no_name_server = ended_by("0.11");
 inline constexpr Quirk needless_stops = ended_by("0.10");
 // A sanitizer's report fails no run, UBSan prints no stacks, and threads stall within a runtime.
 inline constexpr Quirk sanitizers_ignored = ended_by("0.13");
-// A lone command's stat() does not show all the modes and times that the command has set.
-inline constexpr Quirk inexact_file_status = ended_by("0.14");
 // Folders are listed in sorted order, modes refuse nothing, the host's files show their real
 // inodes, make sees one date for the whole project, and a working directory is only a path.
 inline constexpr Quirk sorted_folders = ended_by("0.15");

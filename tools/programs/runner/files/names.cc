@@ -74,9 +74,7 @@ std::optional<Outcome> check_creation(Call& call, Place& place) {
 }
 
 // A server would lose these details at each restart, because its disk does not store them.
-bool has_exact_file_status(const Machine& machine) {
-  return machine.is_lone_command && !machine.has(quirk::inexact_file_status);
-}
+bool has_exact_file_status(const Machine& machine) { return machine.is_lone_command; }
 
 bool has_exact_modes(const Machine& machine) {
   return has_exact_file_status(machine) || !machine.has(quirk::sorted_folders);
