@@ -260,14 +260,19 @@ echo node >changed; rm removed; sync; exec sleep 99
 
 class SavedRuns(Project):
     def test_repros_keep_the_old_rules(self):
-        for quirk in ("dot_env_by_lines", "results_known_by_name", "read_only_data_folders",
-                      "finished_servers_crash"):
+        for quirk in ("dot_env_by_lines", "read_only_data_folders", "finished_servers_crash"):
             self.project = self.home / quirk
             shutil.copytree(ROOT / "tests/released/0.11/quirks" / quirk, self.project)
             replay = "replay", "repro.json", "--cluster", ".", "--lenient"
             self.assertIn("REPRODUCED", self.ordain(*replay))
             self.assertIn("did not reproduce",
                           self.ordain(*replay, "--set", "fault_semantics=0.12", status=1))
+
+    def test_a_repro_of_a_hidden_folder_opens_and_no_longer_fails(self):
+        self.project = self.home / "saved"
+        shutil.copytree(ROOT / "tests/released/0.11/quirks/results_known_by_name", self.project)
+        self.assertIn("did not reproduce",
+                      self.ordain("replay", "repro.json", "--cluster", ".", "--lenient", status=1))
 
 
 class Building(Project):

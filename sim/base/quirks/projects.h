@@ -9,8 +9,6 @@ namespace ordain::quirk {
 // A value in .env has no escapes, and ends with its line unless that ends with a backslash. In a
 // Procfile's line, `cd ..` leads to the root. The build gets no variables from .env.
 inline constexpr Quirk dot_env_by_lines = ended_by("0.12");
-// A project's folder is hidden if its entries are named like times.
-inline constexpr Quirk results_known_by_name = ended_by("0.12");
 // /var, /run and /data are the host's, and read-only.
 inline constexpr Quirk read_only_data_folders = ended_by("0.12");
 // A Procfile's server has crashed if it exits with 0, even after it has served a request.

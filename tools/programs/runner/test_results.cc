@@ -17,8 +17,6 @@ bool holds_only(const std::string& folder, const Predicate& is_wanted) {
   return has_entry;
 }
 
-}  // namespace
-
 bool is_named_like_test_run(const std::string& path) {
   constexpr size_t kDateSize = 8, kLeastSize = 15;
   const std::string_view name = std::string_view(path).substr(path.rfind('/') + 1);
@@ -26,6 +24,8 @@ bool is_named_like_test_run(const std::string& path) {
          name[kDateSize] == 'T' &&
          name.find_first_not_of("0123456789-", kDateSize + 1) == name.npos;
 }
+
+}  // namespace
 
 bool is_test_run(const std::string& path) {
   std::error_code ignored;
@@ -36,13 +36,13 @@ bool is_test_run(const std::string& path) {
          (has(kResultsMark) || has("node-logs") || (has("scenario.json") && has("results.json")));
 }
 
-bool is_results_folder(const std::string& path, RunRecogniser is_run) {
+bool is_results_folder(const std::string& path) {
   const auto leads_to_runs = [&](const std::filesystem::path& each) {
     std::error_code ignored;
     const std::filesystem::path target = std::filesystem::read_symlink(each, ignored);
-    if (target.empty()) return holds_only(each, is_run);
+    if (target.empty()) return holds_only(each, is_test_run);
     const bool is_removed = !std::filesystem::exists(each, ignored);
-    return is_removed ? is_named_like_test_run(target) : is_run(each.parent_path() / target);
+    return is_removed ? is_named_like_test_run(target) : is_test_run(each.parent_path() / target);
   };
   return leads_to_runs(path) || holds_only(path, leads_to_runs);
 }

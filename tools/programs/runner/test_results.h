@@ -10,11 +10,9 @@ namespace ordain::runner {
 inline constexpr char kResultsMark[] = ".ordain-results";
 
 // Such as store/db/20260101T120000, or store/db/20260101T120000-2.
-bool is_named_like_test_run(const std::string& path);
 bool is_test_run(const std::string& path);
 
 // Returns whether the file is a link to a run, or has nothing but runs one or two levels below it.
-using RunRecogniser = bool (*)(const std::string& path);
-bool is_results_folder(const std::string& path, RunRecogniser is_run = is_test_run);
+bool is_results_folder(const std::string& path);
 
 }  // namespace ordain::runner

@@ -49,11 +49,7 @@ bool shows_project_file(Machine& machine, const Place& place) {
   const std::string below = place.path.substr(mount_of(machine.mounts, place.path)->seen.size());
   if (std::count(below.begin(), below.end(), '/') > kDeepestResults) return true;
   const auto [known, is_new] = machine.project.is_results.try_emplace(place.real);
-  if (is_new) {
-    known->second = machine.has(quirk::results_known_by_name)
-                        ? is_results_folder(place.real, is_named_like_test_run)
-                        : is_test_run(place.real) || is_results_folder(place.real);
-  }
+  if (is_new) known->second = is_test_run(place.real) || is_results_folder(place.real);
   return !known->second;
 }
 
