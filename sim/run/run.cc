@@ -23,12 +23,6 @@
 namespace ordain {
 namespace {
 
-LivenessSpec effective_liveness(const RunSpec& spec) {
-  LivenessSpec out = spec.liveness;
-  if (spec.rules().has(quirk::no_grace_period)) out.grace = {};
-  return out;
-}
-
 void start_nodes(World& world) {
   try {
     world.start();
@@ -51,7 +45,7 @@ Run::Run(const RunSpec& spec, uint64_t seed, RunOptions options)
     : options_(options),
       world_(make_run_world(spec, seed, options.strategy, swarm_)),
       monitor_(spec, world_),
-      phases_(Time{spec.duration.ns}, effective_liveness(spec)),
+      phases_(Time{spec.duration.ns}, spec.liveness),
       pacer_(spec, swarm_),
       policy_(spec),
       healer_(std::make_shared<const detail::Healer>(spec, policy_->traits().needs_sound_quorum)),

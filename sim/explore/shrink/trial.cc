@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "sim/base/error.h"
-#include "sim/base/quirks/simulator.h"
 #include "sim/check/sanitizer_violation.h"
 #include "sim/disk/disk_effect.h"
 #include "sim/explore/shrink/after_healing.h"
@@ -108,8 +107,7 @@ bool is_still_missed(const Scenario& scenario, const Registry& registry, const s
                      uint64_t events) {
   constexpr int64_t kLonger = 10;
   constexpr uint64_t kMoreEvents = 100, kFewestEvents = 10'000;
-  const bool was_continued =
-      !scenario.rules().has(quirk::no_grace_period) && scenario.liveness.grace >= kDefaultGrace;
+  const bool was_continued = scenario.liveness.grace >= kDefaultGrace;
   if (was_continued || (scenario.nodes.is_cluster_file() && goal == "recovers")) return true;
   RunSpec spec = prepare_run(scenario, registry).spec;
   spec.liveness.bound = std::max(spec.liveness.bound, spec.duration) * kLonger;
