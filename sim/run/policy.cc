@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "sim/base/quirks/campaigns.h"
-#include "sim/base/quirks/simulator.h"
 #include "sim/run/program_policy.h"
 #include "sim/story/story_progress.h"
 
@@ -33,7 +32,6 @@ std::unique_ptr<RunPolicy> default_policy(const RunSpec& spec) {
 }  // namespace
 
 void RunPolicy::begin(const RunSpec& spec) {
-  traits_.grace_follows_timers = !spec.rules().has(quirk::fixed_time_scale);
   if (spec.rules().has(quirk::unrecognised_livelocks))
     traits_.livelocks = Livelocks::continue_unnamed;
 }

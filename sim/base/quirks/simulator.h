@@ -22,7 +22,7 @@ inline constexpr Quirk swarm_spares_ruled_links = ended_by("0.4");
 inline constexpr Quirk no_aimed_faults = ended_by("0.8");
 // A campaign aims no faults at steps, and mixes its kinds of run in other shares.
 inline constexpr Quirk aims_only_at_facts = ended_by("0.11");
-// The grace period and the default swarm do not follow the protocol's timers.
+// The default swarm does not follow the protocol's timers.
 inline constexpr Quirk fixed_time_scale = ended_by("0.10");
 // The grace period follows no setting, and the default swarm only the longest time under "config".
 inline constexpr Quirk settings_are_no_waits = ended_by("0.11");

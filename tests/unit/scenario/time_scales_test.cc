@@ -185,7 +185,6 @@ TEST(TimeScales, TheGracePeriodOutlastsARunningTimer) {
   EXPECT_EQ(outcome(seconds(300), ""), LivenessOutcome::late);
   EXPECT_EQ(outcome(seconds(3000), ""), LivenessOutcome::never);
   EXPECT_EQ(outcome(seconds(300), R"(, "liveness": {"grace": "80s"})"), LivenessOutcome::never);
-  EXPECT_EQ(outcome(seconds(300), R"(, "fault_semantics": "0.8")"), LivenessOutcome::never);
 }
 
 }  // namespace
