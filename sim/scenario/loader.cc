@@ -407,8 +407,7 @@ void Loader::read_explore() {
       adjust && out_.groups.size() == 1 && reading_.clean()) {
     adjust(out_.group().plan, tolerance);
   }
-  out_.explore.partial_broadcasts =
-      tolerance.partial_broadcasts && !out_.rules().has(quirk::atomic_broadcasts);
+  out_.explore.partial_broadcasts = tolerance.partial_broadcasts;
   if (top_.explore.value == nullptr) return;
   const At at = top_.explore.at();
   if (out_.groups.size() > 1) {

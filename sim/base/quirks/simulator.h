@@ -32,7 +32,7 @@ inline constexpr Quirk liveness_without_requests = ended_by("0.8");
 inline constexpr Quirk fixed_message_limit = ended_by("0.8");
 // Liveness requires only a write and a read, and a kind of operation need never succeed.
 inline constexpr Quirk liveness_of_writes_and_reads = ended_by("0.10");
-// Neither the default swarm nor `explore` lets a crash interrupt a broadcast.
+// The default swarm lets no crash interrupt a broadcast.
 inline constexpr Quirk atomic_broadcasts = ended_by("0.10");
 // A crash discards the facts that wait for a write, even if the write survives.
 inline constexpr Quirk surviving_writes_unreported = ended_by("0.10");
