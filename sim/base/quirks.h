@@ -1,7 +1,10 @@
-// The tables of all behaviours of old engines on which a saved failure or verdict can depend.
+// The tables of the behaviours of old engines that a saved true failure or a seed token needs.
 //
-// To change such a behaviour, raise kEngineVersion, append it to kRuleVersions, and add a row that
-// describes the old behaviour. A system call that was merely unsupported needs no row.
+// Add a row only if the failure would otherwise not recur, or if the token would give another
+// schedule or another violation. A digest, a fingerprint, a plain seed's run, a false pass and a
+// false alarm get no row, and neither does a system call that was merely unsupported.
+//
+// To add one, raise kEngineVersion, append it to kRuleVersions, and describe the old behaviour.
 //
 // Include only the table that you use, so that a new row recompiles only its own area.
 #pragma once
