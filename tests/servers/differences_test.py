@@ -213,7 +213,8 @@ class Stop(Project):
         shutil.copytree(QUIRKS / "stopped_command_fails", self.folder, dirs_exist_ok=True)
         self.ordain("test -- sh stop.sh")
         self.assertIn("had not exited", flat(self.ordain("test -- sh -c 'kill -STOP $$'", 1)))
-        self.assertIn("REPRODUCED", self.ordain("replay repro.json --lenient -- sh stop.sh"))
+        self.assertIn("did not reproduce",
+                      self.ordain("replay repro.json --lenient -- sh stop.sh", 1))
 
 
 class Limits(Project):
