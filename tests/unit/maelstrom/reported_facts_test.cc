@@ -204,19 +204,25 @@ TEST(ReportedFacts, ARestartMayLoseATermButNotOneWithAVote) {
 }
 
 TEST(ReportedFacts, GoalsApplyOnlyIfTheScenarioExpectsTheFacts) {
-  // Engines before 0.8 need no messages.
-  const std::string raft = R"("config": {"reports": "raft"}, "fault_semantics": "0.4")";
+  const std::string raft = R"("config": {"reports": "raft"})";
   const std::string commit = R"("config": {"reports": "commit"})";
   EXPECT_EQ(violation_of({"n0 prepared t yes"}), "");
   EXPECT_TRUE(violation_of({"n0 prepared t yes"}, commit).starts_with("ac5_termination"));
   EXPECT_EQ(violation_of({"n0 prepared t yes", "n0 decided t abort"}, commit), "");
   EXPECT_TRUE(violation_of({"n0 term 1"}, raft).starts_with("leader_elected"));
-  Script script = after_commit({"n0 applied 1", "n1 committed 1; applied 1"});
+  const Script committed{"n0 term 1; to n1", "n1 term 1; to n0",
+                         "n0 elected 1; appended 1 1 a; to n1", "n1 appended 1 1 a; to n0",
+                         "n0 committed 1; to n1; to n2"};
+  Script script = committed;
+  script.insert(script.end(), {"n0 applied 1", "n1 committed 1; applied 1"});
   EXPECT_TRUE(violation_of(script, raft).starts_with("logs_converge"));
   script.emplace_back("n2 appended 1 1 a; committed 1; applied 1");
   EXPECT_EQ(violation_of(script, raft), "");
   // A leader without a no-op need not learn what its predecessor has committed.
-  EXPECT_EQ(violation_of(after_commit({"n2 appended 1 1 a; elected 2"}), raft), "");
+  script = committed;
+  script.insert(script.end(),
+                {"n2 appended 1 1 a; term 2; to n1", "n1 term 2; to n2", "n2 elected 2"});
+  EXPECT_EQ(violation_of(script, raft), "");
 }
 
 // Each script has the beginning of its violation, or "" if it must pass.

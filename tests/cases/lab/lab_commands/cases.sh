@@ -115,25 +115,25 @@ case_lab_seeds_differ() { # slow
   graded 0 -j 1
 }
 
-# A slow start-up does not use up the time of a lab's test, unless the lab was made for engine 0.10.
+# A slow start-up does not use up the time of a lab's test, whatever the lab's engine is.
 case_slow_start_is_measured() {
   socket_lab
   sed -i '1a import time; time.sleep(6)' lab/server.py
   echo '{"lab": 1, "name": "slow", "student_files": ["server.py"], "tests": [{"name": "all", "points": 1, "cluster": "cluster.json", "nemesis": [], "seeds": 1}]}' >lab/lab.json
   graded 0 -j 1
   sed -i 's/"lab": 1,/& "engine": "0.10",/' lab/lab.json
-  graded 1 -j 1 --no-shrink
+  graded 0 -j 1
 }
 
-# If the damage of a test hits no file, a lab of engine 0.10 gives its points with a note. A newer
-# lab does not grade the test.
-case_released_lab_keeps_its_marks() {
+# If the damage of a test hits no file, a lab without an engine gives its points with a note. Any
+# other lab does not grade the test.
+case_damage_without_a_file() {
   mkdir lab
   cp damage.json lab
   cp "$CASES/test/program_campaigns/set.py" .
-  echo '{"lab": 1, "name": "set", "engine": "0.10", "tests": [{"name": "all", "points": 5, "scenario": "damage.json"}]}' >lab/lab.json
+  echo '{"lab": 1, "name": "set", "tests": [{"name": "all", "points": 5, "scenario": "damage.json"}]}' >lab/lab.json
   graded 0 --bin python3 set.py correct; says 'passed, but .*no damage to ..wal'
-  sed -i s/0.10/0.11/ lab/lab.json
+  sed -i 's/"lab": 1,/& "engine": "0.10",/' lab/lab.json
   graded 4 --bin python3 set.py correct; says 'no damage to ..wal'
 }
 
