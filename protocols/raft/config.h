@@ -8,7 +8,7 @@
 #include "protocols/raft/admin.h"
 #include "protocols/raft/configuration.h"
 #include "protocols/raft/mutants.h"
-#include "sim/base/quirks/protocols.h"
+#include "sim/base/rule_versions.h"
 #include "sim/base/time.h"
 #include "sim/core/context.h"
 
@@ -87,10 +87,7 @@ struct Config : Planted<Mutant> {
   // Whether anything depends on when servers heard from one another.
   bool notes_contact() const { return pre_vote || check_quorum || stickiness || membership.strict; }
   // Reads the clock that times contacts. A lease needs one that never jumps.
-  LocalTime clock(const Ctx& ctx) const {
-    return reads == Reads::lease && !rules().has(quirk::leases_use_wall_clock) ? ctx.monotonic()
-                                                                               : ctx.now();
-  }
+  LocalTime clock(const Ctx& ctx) const;
 };
 
 }  // namespace ordain::raft

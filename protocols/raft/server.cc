@@ -156,4 +156,9 @@ void Server::on_timer(Timer timer, Ctx& ctx) {
   }
 }
 
+LocalTime Config::clock(const Ctx& ctx) const {
+  return reads == Reads::lease && !rules().has(quirk::leases_use_wall_clock) ? ctx.monotonic()
+                                                                             : ctx.now();
+}
+
 }  // namespace ordain::raft

@@ -11,6 +11,7 @@
 #include "sim/core/group.h"
 #include "sim/core/trace.h"
 #include "sim/fault/fault_spec.h"
+#include "sim/fault/struck_fault.h"
 #include "sim/net/cuts.h"
 
 namespace ordain {
@@ -34,15 +35,6 @@ struct ClusterView {
   std::vector<NodeId> whole_hosts(std::vector<NodeId> some) const {
     return groups == nullptr ? some : groups->whole_hosts(std::move(some));
   }
-};
-
-// One strike of a rule: names its choices.
-struct StrikeId {
-  uint32_t rule = 0;
-  uint32_t strike = 0;
-
-  // The id under which the strike's cuts and link rules stand until they are undone.
-  uint64_t packed() const { return (uint64_t{rule} + 1) << 32 | strike; }
 };
 
 // A strike may choose several sets of nodes: each counts its choices from an ordinal of its own.

@@ -7,13 +7,6 @@
 
 namespace ordain {
 
-struct PlantedStep {
-  uint32_t step = 0;   // of the run; 0: its beginning
-  uint64_t event = 0;  // in it, the first that is another, or leaves its node in another state
-  NodeId node;
-  Time time;
-};
-
 // Each step is made twice from the same state, with the bug and without: what happens may differ,
 // or what the node at work then knows, waits for or has on its disk. Where no node knows of that
 // yet (a record that was not written), the step counts, too, in which one first does (it restarts).

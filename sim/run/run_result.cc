@@ -1,4 +1,6 @@
 // Makes the result of a run that has ended.
+#include "sim/run/run_result.h"
+
 #include <algorithm>
 #include <utility>
 

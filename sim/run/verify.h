@@ -9,14 +9,6 @@
 
 namespace ordain {
 
-struct Divergence {
-  uint64_t event = 0;
-  NodeId node;
-  Time time;
-  std::string what;  // "message RequestVote n1>n2#3 was {...} once and {...} the other time"
-  std::string text() const { return "event " + std::to_string(event) + ": " + what; }
-};
-
 std::optional<Divergence> verify(const RunSpec& spec, uint64_t seed);
 
 // What differs between two events that should be the same; empty when nothing does.

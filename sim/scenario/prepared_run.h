@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <string>
 
-#include "sim/run/run.h"
+#include "sim/run/run_result.h"
 #include "sim/scenario/scenario.h"
 
 namespace ordain {

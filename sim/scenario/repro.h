@@ -13,7 +13,7 @@
 #include <optional>
 #include <string>
 
-#include "sim/run/run.h"
+#include "sim/run/run_result.h"
 #include "sim/scenario/scenario.h"
 
 namespace ordain {

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/run/run.h"
+#include "sim/run/run_result.h"
 #include "sim/scenario/explore_spec.h"
 #include "sim/scenario/protocol.h"
 #include "sim/scenario/value.h"

@@ -26,6 +26,7 @@
 #include "sim/fault/fault_engine.h"
 #include "sim/fault/layers.h"
 #include "sim/fault/leader_claims.h"
+#include "sim/fault/struck_fault.h"
 #include "sim/machine/machine_config.h"
 #include "sim/machine/processors.h"
 #include "sim/net/network.h"
@@ -42,7 +43,6 @@
 #include "sim/world/parts/transport.h"  // IWYU pragma: export
 #include "sim/world/pending.h"
 #include "sim/world/population.h"
-#include "sim/world/struck_fault.h"
 #include "sim/world/timers.h"
 
 namespace ordain {

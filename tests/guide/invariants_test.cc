@@ -1,6 +1,7 @@
 // Invariants over the nodes' states, in runs, campaigns, the model checker and scripts.
 #include <gtest/gtest.h>
 #include <ordain/api.h>
+#include <ordain/bundled.h>
 #include <ordain/protocol.h>
 #include <ordain/script.h>
 #include <tools/library/new/template/src/registration.h>
@@ -8,7 +9,7 @@
 
 #include <set>
 
-#include "protocols/raft/server.h"
+#include "sim/run/run.h"
 #include "tests/support/process.h"
 
 namespace ordain {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "sim/check/lin/check.h"
 #include "sim/check/lin/explain.h"
 #include "sim/check/lin/online.h"
 #include "tests/property/check_histories.h"

@@ -11,6 +11,7 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/run/inspect_node.h"
+#include "sim/run/run.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/request/requested_mutants.h"

@@ -9,6 +9,7 @@
 #include "protocols/builtin.h"
 #include "protocols/raft/server.h"
 #include "protocols/sharding/ring/facts.h"
+#include "sim/run/run.h"
 #include "sim/scenario/prepared_run.h"
 #include "tests/support/paths.h"
 #include "tests/support/scenarios.h"

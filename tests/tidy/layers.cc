@@ -113,7 +113,7 @@ std::optional<std::string> refused_library(const std::string& file, const std::s
 std::vector<std::string> allowed_layers(const SourceFile& file) {
   const std::string layer = layer_of(file.path);
   if (file.path == "sim/scenario/swarm/timing_probe.cc")
-    return {"sim/platform", "sim/story", layer};
+    return {"sim/platform", "sim/run", "sim/story", layer};
   if (!layer.starts_with("protocols/")) return layers_below(layer);
   std::vector<std::string> out = layers_below("sim/check");
   if (layer == "protocols/maelstrom" || layer == "protocols/cluster") {

@@ -4,6 +4,7 @@
 #include <array>
 #include <set>
 
+#include "sim/explore/campaign/wire.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/other_protocol.h"
 #include "tools/api/run_steps.h"

@@ -5,6 +5,7 @@
 #include "sim/core/node_error.h"
 #include "sim/explore/campaign/execute.h"
 #include "sim/explore/campaign/lost_run.h"
+#include "sim/explore/cause/why.h"
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/explore/repeated_runs.h"
 #include "sim/explore/shrink/shrink.h"

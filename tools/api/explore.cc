@@ -9,6 +9,7 @@
 #include "sim/check/isolation/strict_serializable.h"
 #include "sim/check/job_goal.h"
 #include "sim/core/node_error.h"
+#include "sim/explore/exhaustive/path_story.h"
 #include "sim/explore/exhaustive/path_walk.h"
 #include "sim/explore/exhaustive/timed_repro.h"
 #include "sim/explore/steps/quiet_scenario.h"

@@ -1,3 +1,5 @@
+#include "sim/run/export/history.h"
+
 #include <ordain/run.h>
 
 #include "sim/check/import/edn.h"

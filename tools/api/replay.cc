@@ -7,6 +7,7 @@
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/platform/run_ahead.h"
 #include "sim/run/engine_version.h"
+#include "sim/run/verify.h"
 #include "tools/api/replay_steps.h"
 #include "tools/api/run_steps.h"
 #include "tools/files/program_files.h"

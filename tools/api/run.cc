@@ -8,6 +8,7 @@
 #include "sim/explore/record/run_recorder.h"
 #include "sim/platform/run_ahead.h"
 #include "sim/run/export/event_text.h"
+#include "sim/run/verify.h"
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/without_mutants.h"
 #include "tools/api/run_steps.h"

@@ -9,6 +9,7 @@
 #include "sim/base/text.h"
 #include "sim/explore/campaign/conclude.h"
 #include "sim/explore/record/run_record.h"
+#include "sim/run/export/history_lines.h"
 
 namespace ordain::api {
 

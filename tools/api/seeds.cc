@@ -2,7 +2,9 @@
 
 #include <utility>
 
+#include "sim/explore/campaign/wire.h"
 #include "sim/run/export/event_text.h"
+#include "sim/run/verify.h"
 #include "sim/scenario/in_vain.h"
 #include "tools/api/run_steps.h"
 #include "tools/api/series_warnings.h"

@@ -11,6 +11,7 @@
 #include "sim/base/hash.h"
 #include "sim/base/text.h"
 #include "sim/core/program.h"
+#include "sim/explore/campaign/wire.h"
 #include "sim/platform/platform.h"
 #include "sim/run/engine_version.h"
 #include "tools/files/program_files.h"

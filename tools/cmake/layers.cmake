@@ -120,7 +120,6 @@ endfunction()
 function(ordain_finish_layers)
   ordain_edited_files(edited)
   foreach(layer ${ordain_layers})
-    target_compile_definitions(${layer} PRIVATE ORDAIN_DETAIL_BUILDING_LIBRARY)  # see version.h
     foreach(path ${${layer}_paths})
       ordain_sources_of(${path} sources)
       target_sources(${layer} PRIVATE ${sources})

@@ -77,7 +77,7 @@ function(ordain_move_sources layer unit)
   endif()
   set_property(SOURCE ${sources} PROPERTY UNITY_GROUP ${group})
   target_sources(${unit} PRIVATE ${sources})
-  get_target_property(definitions ${layer} COMPILE_DEFINITIONS)
+  get_property(definitions TARGET ${layer} PROPERTY COMPILE_DEFINITIONS)
   target_compile_definitions(${unit} PRIVATE ${definitions})
 
   # CMake requires a source file, but it need not be one that compiles.

@@ -3,6 +3,7 @@
 
 #include "sim/check/import/format.h"
 #include "sim/check/isolation/import.h"
+#include "sim/check/lin/check.h"
 #include "sim/check/lin/explain.h"
 #include "sim/check/named_call.h"
 #include "sim/run/export/event_text.h"

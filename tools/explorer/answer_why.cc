@@ -20,7 +20,7 @@ void write_why(const OpenedRun& run, WhySearch& search, std::string& text) {
   told.write_curve(out, "time_ns");
   if (!more) {
     out.field("text", told.text());
-    out.field("unavoidable_step", told.why.unavoidable);
+    out.field("unavoidable_step", told.why->unavoidable);
   }
   if (!more && told.passes) {
     out.key("cause");

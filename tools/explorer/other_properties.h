@@ -2,6 +2,7 @@
 // story, so that their violations neither stop the clock nor change the verdict.
 #pragma once
 
+#include "sim/run/run.h"
 #include "sim/scenario/scenario.h"
 
 namespace ordain::explorer {

@@ -1,5 +1,6 @@
 #include "tools/programs/aimed_search.h"
 
+#include "sim/explore/campaign/campaign.h"
 #include "sim/explore/strategy/strategy.h"
 
 namespace ordain::programs {

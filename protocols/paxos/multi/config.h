@@ -8,7 +8,7 @@
 #include "protocols/kv/mutants.h"
 #include "protocols/paxos/multi/mutants.h"
 #include "sim/base/id.h"
-#include "sim/base/quirks/protocols.h"
+#include "sim/base/rule_versions.h"
 #include "sim/base/time.h"
 #include "sim/core/context.h"
 
@@ -66,9 +66,7 @@ struct Config : Planted<Mutant> {
   bool collects() const { return batch_delay > Duration{}; }
   bool leases() const { return reads == Reads::lease || reads == Reads::local; }
   // Reads the clock that times heartbeats. A lease needs one that never jumps.
-  LocalTime clock(const Ctx& ctx) const {
-    return leases() && !rules().has(quirk::leases_use_wall_clock) ? ctx.monotonic() : ctx.now();
-  }
+  LocalTime clock(const Ctx& ctx) const;
   // What a lease is sure to be on anybody's clock: at least, and at most.
   Duration shortest_lease() const { return scaled(-int64_t{drift_bound_ppm}); }
   Duration longest_lease() const {

@@ -1,5 +1,7 @@
 #include "protocols/paxos/multi/server.h"
 
+#include "sim/base/quirks/protocols.h"
+
 namespace ordain::multi_paxos {
 
 Server::Server(const Config& config, NodeId id) : self(id) {
@@ -116,6 +118,10 @@ void Server::restart_election_timer(Ctx& ctx) {
   const Duration drawn =
       ctx.pick(Pick::election_timeout, config.election_low, config.election_high);
   ctx.set_timer(Timer::election, Duration{drawn.ns << doublings});
+}
+
+LocalTime Config::clock(const Ctx& ctx) const {
+  return leases() && !rules().has(quirk::leases_use_wall_clock) ? ctx.monotonic() : ctx.now();
 }
 
 }  // namespace ordain::multi_paxos

@@ -8,10 +8,12 @@
 #include <vector>
 
 #include "sim/check/history.h"
-#include "sim/check/lin/check.h"
 #include "sim/check/lin/proof.h"
 
 namespace ordain::check::lin {
+
+struct Options;  // check.h
+struct Report;
 
 // One operation in a partial linearization, and the object's state after it. Of a queue only the
 // last states are kept, the others being the symbol `...`, and of each only more than a line shows.

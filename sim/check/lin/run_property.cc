@@ -5,6 +5,7 @@
 
 #include "sim/check/by_node.h"
 #include "sim/check/checker_time.h"
+#include "sim/check/lin/check.h"
 #include "sim/check/lin/deferred_check.h"
 #include "sim/check/lin/explain.h"
 #include "sim/check/lin/proof.h"

@@ -11,10 +11,36 @@
 #include <vector>
 
 #include "sim/explore/campaign/blocks.h"
-#include "sim/explore/campaign/run_one.h"
+#include "sim/explore/campaign/run_summary.h"
 #include "sim/explore/campaign/worker_pool.h"
+#include "sim/scenario/scenario.h"
 
 namespace ordain {
+
+// The last two belong to the main scenario before them (system_campaign.h).
+enum class ScenarioRole : uint8_t { main, further_swarm, mutant_scenario };
+
+namespace detail {
+// What the command has shown about a scenario. A shard's report keeps it for `merge`.
+struct CampaignScope {
+  bool is_whole_system = false;  // it is the main swarm of a system with all of its scenarios
+  bool has_options =
+      false;  // such as --set or --mutant, which change only the swarms that they fit
+  std::string size_advice{};  // see sim/scenario/swarm/cluster_size.h
+  std::string saved_text{};   // in the header of an earlier engine's campaign; otherwise empty
+};
+}  // namespace detail
+
+struct CampaignScenario {
+  Scenario scenario;
+  std::string path;
+  std::string arguments{};  // with which `run` loads it, quoted for a shell; empty if unknown
+  bool is_as_given = true;  // false: it was adapted to a campaign that an earlier engine began
+  ScenarioRole role = ScenarioRole::main;
+  detail::CampaignScope detail{};
+};
+
+inline constexpr const char* kDefaultStrategy = "default";
 
 namespace detail {
 // A program's run that lasts far longer than the others.
@@ -32,6 +58,7 @@ struct CampaignProgress {
 };
 
 struct DistinctFailure;
+struct RunWatch;  // watched_run.h
 
 struct CampaignOptions {
   // The default continues a resume file or report of `portfolio`, the earlier default, with that.

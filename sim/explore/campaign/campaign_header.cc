@@ -5,6 +5,7 @@
 #include "sim/base/text.h"
 #include "sim/explore/campaign/record_file.h"
 #include "sim/explore/campaign/shard_report.h"
+#include "sim/explore/campaign/wire.h"
 #include "sim/run/engine_version.h"
 
 namespace ordain {

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "sim/explore/campaign/run_summary.h"
+#include "sim/run/run.h"
 #include "sim/scenario/scenario.h"
 
 namespace ordain {

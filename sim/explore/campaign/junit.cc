@@ -182,7 +182,8 @@ std::string junit_xml(const std::vector<CampaignScenario>& scenarios,
                       const CampaignOutcome& outcome, const Registry& registry) {
   std::vector<JunitSuite> suites;
   for (size_t i = 0; i < scenarios.size(); ++i) {
-    const auto& [scenario, path] = scenarios[i];
+    const Scenario& scenario = scenarios[i].scenario;
+    const std::string& path = scenarios[i].path;
     const ScenarioOutcome& one = outcome.scenarios[i];
     suites.push_back(junit_suite(scenario,
                                  with_seed_commands(conclude(one, outcome.interrupted), one),

@@ -5,6 +5,7 @@
 #include "sim/base/text.h"
 #include "sim/explore/campaign/guided_run.h"
 #include "sim/explore/campaign/time_limit.h"
+#include "sim/explore/campaign/wire.h"
 #include "sim/platform/platform.h"
 #include "sim/platform/run_ahead.h"
 #include "sim/scenario/prepared_run.h"

@@ -3,6 +3,7 @@
 #include "sim/explore/campaign/campaign_header.h"
 #include "sim/explore/campaign/same_campaign.h"
 #include "sim/explore/campaign/shard_report.h"
+#include "sim/explore/campaign/wire.h"
 #include "sim/run/engine_version.h"
 #include "sim/scenario/repro.h"
 

@@ -1,44 +1,12 @@
 // One run of a campaign, in the worker: with its strategy, and again to see that it stays the same.
 #pragma once
 
-#include <tuple>
-
 #include "sim/explore/campaign/run_summary.h"
 #include "sim/explore/campaign/worker_pool.h"
+#include "sim/explore/strategy/strategy.h"
 #include "sim/scenario/scenario.h"
 
 namespace ordain {
-
-// The last two belong to the main scenario before them (system_campaign.h).
-enum class ScenarioRole : uint8_t { main, further_swarm, mutant_scenario };
-
-namespace detail {
-// What the command has shown about a scenario. A shard's report keeps it for `merge`.
-struct CampaignScope {
-  bool is_whole_system = false;  // it is the main swarm of a system with all of its scenarios
-  bool has_options =
-      false;  // such as --set or --mutant, which change only the swarms that they fit
-  std::string size_advice{};  // see sim/scenario/swarm/cluster_size.h
-  std::string saved_text{};   // in the header of an earlier engine's campaign; otherwise empty
-};
-}  // namespace detail
-
-struct CampaignScenario {
-  Scenario scenario;
-  std::string path;
-  std::string arguments{};  // with which `run` loads it, quoted for a shell; empty if unknown
-  bool is_as_given = true;  // false: it was adapted to a campaign that an earlier engine began
-  ScenarioRole role = ScenarioRole::main;
-  detail::CampaignScope detail{};
-};
-
-// Keeps `auto& [scenario, path] = ...` valid, whatever further members the struct has.
-template <size_t kIndex, class Self>
-requires std::is_same_v<std::remove_cvref_t<Self>, CampaignScenario>
-auto&& get(Self&& self) {
-  return std::get<kIndex>(
-      std::forward_as_tuple(std::forward<Self>(self).scenario, std::forward<Self>(self).path));
-}
 
 // One passing run in so many is verified too; a failing one always is.
 inline constexpr uint64_t kVerifyEach = 100;
@@ -84,9 +52,3 @@ Value make_campaign_repro(const Scenario& scenario, const Registry& registry,
                           const WorkerLimits& limits = {});
 
 }  // namespace ordain
-
-template <>
-struct std::tuple_size<ordain::CampaignScenario> : integral_constant<size_t, 2> {};
-template <size_t kIndex>
-struct std::tuple_element<kIndex, ordain::CampaignScenario>
-    : tuple_element<kIndex, pair<ordain::Scenario, string>> {};

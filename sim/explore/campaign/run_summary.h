@@ -9,11 +9,28 @@
 #include <vector>
 
 #include "sim/check/conclusion/conclusion.h"
-#include "sim/explore/campaign/wire.h"
-#include "sim/explore/strategy/strategy.h"
-#include "sim/run/run.h"
+#include "sim/run/run_result.h"
 
 namespace ordain {
+
+class WireReader;
+class WireWriter;
+
+// An abstract state of the cluster that a run has come through (strategy/coverage.h), and how many
+// of the run's choices had been made then.
+struct Covered {
+  uint64_t state = 0;
+  uint64_t choices = 0;
+};
+
+// What a strategy is told of a run that has ended.
+struct Learned {
+  uint64_t index = 0;
+  uint64_t seed = 0;
+  uint64_t messages = 0;          // that were sent
+  std::vector<uint64_t> plan;     // what plan() was
+  std::vector<Covered> coverage;  // where wanted: each state once, in the order of the run
+};
 
 struct StoryCounts {  // as a failure is reported
   uint64_t events = 0;

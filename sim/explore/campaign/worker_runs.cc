@@ -4,6 +4,7 @@
 #include <map>
 
 #include "sim/explore/campaign/lost_run.h"
+#include "sim/explore/campaign/wire.h"
 #include "sim/platform/run_ahead.h"
 #include "sim/platform/supervisor.h"
 

@@ -2,6 +2,7 @@
 #include "sim/base/text.h"
 #include "sim/core/vector_clock.h"
 #include "sim/explore/cause/told_why.h"
+#include "sim/explore/cause/why.h"
 #include "sim/fault/message_fault.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
@@ -41,7 +42,7 @@ class Speaker {
     ToldWhy out;
     out.cause = "Ordain found no single fault or late message without which the run passes.";
     out.avoidable = curve();
-    out.why = why_;
+    out.why = std::make_shared<const Why>(why_);
     if (!why_.cause) return out;
     const Candidate& left_out = why_.cause->candidate;
     out.thing = thing(left_out);

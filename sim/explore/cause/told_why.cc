@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/explore/cause/why.h"
 
 namespace ordain {
 namespace {
@@ -60,6 +61,11 @@ std::string advice_text(const NumberedSteps& steps) {
          "the last steps" + (late.empty() ? "" : " and " + late) + " first.";
 }
 
+const Why& found_or_nothing(const std::shared_ptr<const Why>& why) {
+  static const Why nothing;
+  return why ? *why : nothing;
+}
+
 }  // namespace
 
 void ToldWhy::conclude(NumberedSteps steps, StepsOrigin origin) {
@@ -83,20 +89,21 @@ void ToldWhy::conclude(NumberedSteps steps, StepsOrigin origin) {
 }
 
 void ToldWhy::write(JsonWriter& out, std::string_view time_name) const {
+  const Why& found = found_or_nothing(why);
   out.field("text", cause);
   out.field("avoidable", avoidable);
   out.field("passes", passes);
-  if (why.cause) {
+  if (found.cause) {
     out.field("without", thing);
     out.field("setting", setting);
     out.field("event", event);
     out.field("step", step);
     out.field(time_name, time);
   }
-  out.field("unavoidable_step", why.unavoidable);
+  out.field("unavoidable_step", found.unavoidable);
   write_curve(out, time_name);
-  out.field("tried", why.tried);
-  out.field("runs", why.runs);
+  out.field("tried", found.tried);
+  out.field("runs", found.runs);
   out.field("in_counterexample", in_counterexample);
   out.field("shrunk", shrunk);
   out.key("counterexample");
@@ -106,7 +113,7 @@ void ToldWhy::write(JsonWriter& out, std::string_view time_name) const {
 void ToldWhy::write_curve(JsonWriter& out, std::string_view time_name) const {
   out.key("curve");
   out.begin_array();
-  for (const CurvePoint& point : why.curve) {
+  for (const CurvePoint& point : found_or_nothing(why).curve) {
     out.begin_object();
     out.field("step", point.step);
     out.field(time_name, point.time);

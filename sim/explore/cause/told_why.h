@@ -5,12 +5,14 @@
 #include <string>
 
 #include "sim/base/json_writer.h"
-#include "sim/explore/cause/why.h"
 #include "sim/explore/counterexample/numbered_steps.h"
 
 namespace ordain {
 
+class WhySearch;  // why.h
+struct RunSpec;
 struct Scenario;
+struct Why;
 
 enum class StepsOrigin : uint8_t { not_shrunk, already_shrunk, shrunk };
 
@@ -26,7 +28,7 @@ struct ToldWhy {
   uint64_t event = 0;
   uint32_t step = 0;
   Time time;
-  Why why;
+  std::shared_ptr<const Why> why{};  // null if there was no search
   // The run passes without it, and the shrunk run has such a fault or late message too. Other
   // counterfactuals may merely shift the schedule, and are not shown to people.
   bool in_counterexample = false;

@@ -25,19 +25,6 @@
 
 namespace ordain {
 
-BOOST_DEFINE_FIXED_ENUM_CLASS(StepKind, uint8_t, start, deliver, drop, duplicate, timer, disk,
-                              crash, restart)
-
-// One step of a path, without the state that it starts from. It is the same step in every other
-// state in which its node is in the same state.
-struct ExploreStep {
-  StepKind kind = StepKind::deliver;
-  NodeId node;           // where it happens
-  EventCode event = 0;   // of kinds deliver, drop, duplicate: the message
-  uint32_t outcome = 0;  // which of the event's outcomes
-  friend constexpr auto operator<=>(const ExploreStep&, const ExploreStep&) = default;
-};
-
 inline constexpr uint32_t kUnsent = 1;  // the outcome of a drop that its sender's crash causes
 
 // Where successors are written: their words lie in one buffer.

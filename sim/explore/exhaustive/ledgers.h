@@ -17,21 +17,13 @@
 #include "sim/base/number_map.h"
 #include "sim/check/property.h"
 #include "sim/explore/exhaustive/local_steps.h"
+#include "sim/explore/exhaustive/search_result.h"
 #include "sim/run/run_spec.h"
 
 namespace ordain {
 
 class JobGoal;
 struct InspectedNode;
-
-// The input of the safety properties, on all paths of a search together.
-struct ExploredInput {
-  std::set<std::pair<NodeId, uint64_t>> invoked, ok;  // operations, by client and number
-  bool has_fact = false, has_election = false;
-  bool checks_operations = false, checks_states = false;
-  bool awaits_job = false;  // the protocol runs a job, which has ended on no path
-  detail::Findings detail{};
-};
 
 class Ledgers {
  public:

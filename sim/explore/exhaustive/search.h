@@ -17,44 +17,10 @@
 
 namespace ordain {
 
-// What ended the search before everything was seen.
-BOOST_DEFINE_FIXED_ENUM_CLASS(CutBy, uint8_t, none, violation, depth, max_states, interrupted,
-                              memory)
-
-// A path from the start: how the nodes started, and the steps from there on.
-struct ExplorePath {
-  std::vector<uint32_t> starts;  // by node: the outcome of its start
-  std::vector<ExploreStep> steps;
-};
-
-struct FoundViolation {
-  Violation violation;  // its event, time and fingerprint are a replay's to say
-  ExplorePath path;
-};
-
 struct ExploreProgress {
   uint64_t states = 0;
   uint64_t transitions = 0;
   uint32_t depth = 0;
-};
-
-struct ExploreResult {
-  uint64_t states = 0;       // distinct
-  uint64_t transitions = 0;  // taken from them, those to states already known included
-  uint32_t depth = 0;        // of the deepest state
-  CutBy cut = CutBy::none;
-  std::string undecided;  // why a property could not judge some state; empty: all were judged
-  bool complete() const { return cut == CutBy::none && undecided.empty(); }
-  std::vector<FoundViolation> violations;  // the first of each property
-  std::map<std::string, bool> probes;      // whether any path hits them
-  std::vector<std::string> by_history;     // properties that keep states from merging
-  uint64_t local_states = 0;               // of single nodes
-  uint64_t message_kinds = 0;
-  uint64_t ledgers = 0;
-  uint64_t bytes = 0;                    // of the stored states, with their index
-  std::optional<ExploredInput> input{};  // set by a search
-  bool has_own_messages = false;         // a node sent a message to itself (local_steps.h)
-  std::vector<std::string> unchecked{};  // properties that need a timed run; set by api::explore
 };
 
 struct ExploreOptions {

@@ -21,8 +21,7 @@ struct MessageKind {
   Payload payload;
 };
 
-// What may happen to a node, as one number: a message's number, or one of these.
-using EventCode = uint32_t;
+// The events that are no messages.
 inline constexpr EventCode kTimerEvent = 0x8000'0000;  // and the timer's place among those armed
 inline constexpr EventCode kDiskEvent = 0xC000'0000;
 inline constexpr EventCode kCrashEvent = 0xC000'0001;

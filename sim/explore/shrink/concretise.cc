@@ -6,6 +6,7 @@
 #include "sim/core/choice.h"
 #include "sim/explore/shrink/kept_faults.h"
 #include "sim/explore/shrink/tree.h"
+#include "sim/fault/crash_points.h"
 #include "sim/fault/message_fault.h"
 #include "sim/scenario/fault_writer.h"
 #include "sim/story/story.h"

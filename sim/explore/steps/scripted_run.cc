@@ -6,6 +6,7 @@
 #include "sim/core/group_names.h"
 #include "sim/explore/steps/quiet_scenario.h"
 #include "sim/run/export/value_text.h"
+#include "sim/run/run.h"
 
 namespace ordain::stepwise {
 namespace {

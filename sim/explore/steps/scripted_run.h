@@ -9,6 +9,7 @@
 
 #include "sim/explore/steps/cluster.h"
 #include "sim/explore/steps/script_error.h"
+#include "sim/run/monitor.h"
 #include "sim/scenario/prepared_run.h"
 
 namespace ordain::stepwise {

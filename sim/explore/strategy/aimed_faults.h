@@ -12,6 +12,7 @@
 
 #include "sim/explore/strategy/fault_source.h"
 #include "sim/explore/strategy/step_kinds.h"
+#include "sim/world/world.h"
 
 namespace ordain {
 

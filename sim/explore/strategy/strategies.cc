@@ -1,3 +1,4 @@
+#include "sim/explore/campaign/campaign.h"
 #include "sim/explore/strategy/aimed.h"
 #include "sim/explore/strategy/delay_bounded.h"
 #include "sim/explore/strategy/guided.h"

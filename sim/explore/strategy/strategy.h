@@ -18,6 +18,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/explore/campaign/run_summary.h"
 #include "sim/explore/strategy/strategy_tape.h"
 #include "sim/run/run_spec.h"
 
@@ -45,22 +46,6 @@ struct RunStart {
   const Scenario* scenario = nullptr;   // before its ranges are drawn
   // Every use of `index` or of learned state must pass through it, in begin() or aim().
   std::shared_ptr<StrategyTape> tape = std::make_shared<StrategyTape>();
-};
-
-// An abstract state of the cluster that a run has come through (coverage.h), and how many of the
-// run's choices had been made then.
-struct Covered {
-  uint64_t state = 0;
-  uint64_t choices = 0;
-};
-
-// What a strategy is told of a run that has ended.
-struct Learned {
-  uint64_t index = 0;
-  uint64_t seed = 0;
-  uint64_t messages = 0;          // that were sent
-  std::vector<uint64_t> plan;     // what plan() was
-  std::vector<Covered> coverage;  // where wanted: each state once, in the order of the run
 };
 
 class SearchStrategy : public Strategy {
@@ -97,8 +82,6 @@ struct StrategyEntry {
   const char* about;
   std::unique_ptr<SearchStrategy> (*make)();
 };
-
-inline constexpr const char* kDefaultStrategy = "default";
 
 // All there are, the default first. A seed token has the number of its row.
 const std::vector<StrategyEntry>& strategies();

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/core/operation.h"
+#include "sim/run/export/history_format.h"
 #include "sim/run/export/recorded_run.h"
 #include "sim/run/export/text_sink.h"
 
@@ -14,7 +15,6 @@ namespace ordain {
 
 // html: the explorer's page, which runs the scenario again; whoever has that page writes it.
 enum class TraceFormat : uint8_t { ndjson, perfetto, shiviz, mermaid, html };
-enum class HistoryFormat : uint8_t { ndjson, edn, json };  // json: one array
 
 std::vector<std::string> trace_format_names();
 

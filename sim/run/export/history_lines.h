@@ -11,6 +11,7 @@
 #include "sim/check/value.h"
 #include "sim/core/group.h"
 #include "sim/core/operation.h"
+#include "sim/run/export/history_format.h"
 
 namespace ordain {
 
@@ -22,8 +23,6 @@ struct HistoryStore {
   bool eventual = false;                // the store promises eventual consistency only
   check::Value test{};                  // Protocol::history_check
 };
-
-enum class HistoryDialect : uint8_t { ordain, jepsen };
 
 struct HistoryOptions {
   HistoryDialect dialect = HistoryDialect::ordain;

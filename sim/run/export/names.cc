@@ -1,5 +1,7 @@
 #include "sim/run/export/names.h"
 
+#include "sim/world/world.h"
+
 namespace ordain {
 
 NodeKind node_kind(const NodeTable& table) {

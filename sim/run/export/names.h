@@ -7,10 +7,12 @@
 #include <vector>
 
 #include "sim/core/group_names.h"
+#include "sim/core/trace.h"
 #include "sim/run/run_spec.h"
-#include "sim/world/world.h"
 
 namespace ordain {
+
+class World;
 
 // The nodes of one table: neighbours in the order of ids.
 struct NodeKind {

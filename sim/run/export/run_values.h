@@ -7,6 +7,7 @@
 #include "sim/core/declared_numbers.h"
 #include "sim/run/export/names.h"
 #include "sim/run/export/value_text.h"
+#include "sim/world/world.h"
 
 namespace ordain {
 

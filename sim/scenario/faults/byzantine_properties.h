@@ -1,9 +1,9 @@
 // The properties that are switched off once a server is Byzantine, because they need its facts.
 #pragma once
 
+#include "sim/fault/struck_fault.h"
 #include "sim/run/run_spec.h"
 #include "sim/scenario/scenario.h"
-#include "sim/world/struck_fault.h"
 
 namespace ordain {
 

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "sim/platform/isolated_call.h"
+#include "sim/run/run.h"
 #include "sim/scenario/prepare_groups.h"
 #include "sim/story/story_progress.h"
 

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "sim/fault/layers.h"
+#include "sim/fault/struck_fault.h"
 #include "sim/world/parts/environment.h"
-#include "sim/world/struck_fault.h"
 
 namespace ordain::detail {
 

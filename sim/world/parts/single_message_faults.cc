@@ -5,6 +5,7 @@
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/core/frame.h"
+#include "sim/fault/targets.h"
 #include "sim/world/parts/message_faults.h"
 
 namespace ordain::detail {

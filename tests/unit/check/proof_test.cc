@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "sim/check/import/format.h"
+#include "sim/check/lin/check.h"
 #include "sim/check/lin/explain.h"
 
 namespace ordain::check {

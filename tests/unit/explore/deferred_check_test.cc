@@ -10,6 +10,7 @@
 #include "sim/base/over_budget.h"
 #include "sim/check/lin/run_property.h"
 #include "sim/core/context.h"
+#include "sim/explore/campaign/run_one.h"
 #include "sim/explore/campaign/shard_report.h"
 #include "sim/scenario/add_nodes.h"
 #include "tests/support/paths.h"

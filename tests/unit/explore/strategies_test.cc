@@ -3,6 +3,7 @@
 #include <set>
 
 #include "protocols/builtin.h"
+#include "sim/explore/campaign/campaign.h"
 #include "sim/explore/campaign/run_one.h"
 #include "sim/explore/strategy/guided.h"
 #include "sim/explore/strategy/pct.h"

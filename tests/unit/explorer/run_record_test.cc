@@ -9,6 +9,7 @@
 #include <set>
 
 #include "protocols/builtin.h"
+#include "sim/run/run.h"
 
 namespace ordain {
 namespace {

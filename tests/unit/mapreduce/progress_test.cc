@@ -8,6 +8,7 @@
 #include "protocols/mapreduce/files/damage.h"
 #include "protocols/mapreduce/messages.h"
 #include "protocols/rdd/messages.h"
+#include "sim/world/world.h"
 #include "tests/support/scenarios.h"
 
 namespace ordain::mapreduce {

@@ -5,6 +5,7 @@
 #include "protocols/builtin.h"
 #include "protocols/commit/properties/healing.h"
 #include "sim/core/liveness_keys.h"
+#include "sim/run/run.h"
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/scenario.h"

@@ -5,6 +5,7 @@
 
 #include "sim/base/error.h"
 #include "sim/explore/exhaustive/search.h"
+#include "sim/run/run.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/fault_writer.h"
 #include "sim/scenario/in_vain.h"

@@ -4,6 +4,7 @@
 
 #include "protocols/builtin.h"
 #include "sim/core/group_names.h"
+#include "sim/run/run.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/prepared_run.h"

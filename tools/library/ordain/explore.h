@@ -11,8 +11,7 @@
 
 #include "sim/explore/campaign/worker_pool.h"
 #include "sim/explore/counterexample/numbered_steps.h"
-#include "sim/explore/exhaustive/path_story.h"
-#include "sim/explore/exhaustive/search.h"
+#include "sim/explore/exhaustive/search_result.h"
 #include "sim/explore/variations/story_coverage.h"
 #include "sim/run/export/names.h"
 #include "sim/scenario/scenario.h"

@@ -15,10 +15,8 @@
 #include <vector>
 
 #include "sim/explore/cause/told_why.h"
-#include "sim/run/export/history.h"
+#include "sim/run/export/history_format.h"
 #include "sim/run/export/names.h"
-#include "sim/run/planted_steps.h"
-#include "sim/run/verify.h"
 #include "sim/scenario/prepared_run.h"
 
 namespace ordain {
@@ -111,7 +109,7 @@ RunOutcome run(const Registry& registry, const PreparedRun& prepared,
 // with keep_history.
 std::string history_text(const Registry& registry, const RunOutcome& run,
                          HistoryFormat format = HistoryFormat::edn,
-                         HistoryDialect dialect = HistoryOptions{}.dialect);
+                         HistoryDialect dialect = HistoryDialect::ordain);
 
 // Returns the run's steps up to one of its violations, each with its message, state changes and
 // facts. It does not shrink the run, and omits the middle of a long one. Throws Interrupted.

@@ -1,4 +1,4 @@
-// The version of the library and the program. Within the public headers, a later version only adds.
+// The version of the library and the program.
 //
 // The engine version is separate: ordain::kEngineVersion changes whenever any run's digest does,
 // and says nothing about source compatibility.
@@ -7,12 +7,6 @@
 #include <string_view>
 
 #include "sim/run/engine_version.h"  // IWYU pragma: export
-
-// The public headers expose the quirks. The library includes only the tables that it uses, so that
-// a new row recompiles little of it.
-#ifndef ORDAIN_DETAIL_BUILDING_LIBRARY
-#include "sim/base/quirks.h"
-#endif
 
 // CMakeLists.txt reads the package version from these three lines.
 #define ORDAIN_VERSION_MAJOR 0

@@ -5,6 +5,7 @@
 #include "sim/base/strings.h"
 #include "sim/explore/record/run_record.h"
 #include "sim/platform/run_ahead.h"
+#include "sim/run/run.h"
 #include "sim/world/program_timers.h"
 #include "tools/api/text_delta.h"
 

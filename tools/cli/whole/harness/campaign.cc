@@ -4,6 +4,7 @@
 #include "sim/base/text_encoding.h"
 #include "sim/explore/campaign/guided_run.h"
 #include "sim/explore/campaign/lost_run.h"
+#include "sim/explore/campaign/wire.h"
 #include "sim/explore/counterexample/state_changes.h"
 #include "sim/scenario/teller.h"
 #include "tools/api/save_failures.h"

@@ -5,10 +5,20 @@
 #include <string>
 #include <vector>
 
-#include "sim/fault/action.h"
-#include "sim/fault/crash_points.h"
+#include "sim/fault/fault_spec.h"
 
 namespace ordain {
+
+struct ReachedCall;  // crash_points.h
+
+// One strike of a rule: names its choices.
+struct StrikeId {
+  uint32_t rule = 0;
+  uint32_t strike = 0;
+
+  // The id under which the strike's cuts and link rules stand until they are undone.
+  uint64_t packed() const { return (uint64_t{rule} + 1) << 32 | strike; }
+};
 
 // A repro lists these instead of rules, so all sampled values are filled in.
 struct StruckFault {
