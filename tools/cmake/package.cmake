@@ -12,7 +12,7 @@ install(TARGETS ordain_archive EXPORT ordain ARCHIVE DESTINATION ${CMAKE_INSTALL
 install(DIRECTORY tools/library/ordain sim protocols DESTINATION ${headers} FILES_MATCHING PATTERN "*.h")
 install(DIRECTORY tools/api tools/files tools/report DESTINATION ${headers}/tools
   FILES_MATCHING PATTERN "*.h")
-install(FILES tools/cli/in_process.h tools/cli/program.h tools/cli/typed_command.h
+install(FILES tools/cli/in_process.h tools/cli/program.h
   DESTINATION ${headers}/tools/cli)
 
 set(config ${CMAKE_INSTALL_LIBDIR}/cmake/ordain)

@@ -26,7 +26,7 @@
 
 #include "sim/platform/platform.h"
 #include "tools/cli/in_process.h"
-#include "tools/cli/typed_command.h"
+#include "tools/files/typed_command.h"
 
 namespace ordain::gtest {
 
@@ -148,7 +148,7 @@ inline int test_program(int argc, char** argv, Registration more = nullptr) {
 // Runs a subcommand with its arguments, which a shell splits: run_verb("run a.json --seed 7").
 inline testing::AssertionResult run_verb(const std::string& words) {
   const std::string program = platform::own_executable();
-  const std::string command = cli::shell_word(program) + " " + words;
+  const std::string command = shell_word(program) + " " + words;
   std::fflush(nullptr);
   std::FILE* told = popen((command + " 2>&1").c_str(), "r");
   if (told == nullptr) return testing::AssertionFailure() << "cannot start " << command;
@@ -163,26 +163,26 @@ inline testing::AssertionResult run_verb(const std::string& words) {
 }
 
 inline testing::AssertionResult run_seed(const std::string& scenario, uint64_t seed) {
-  return run_verb("run " + cli::shell_word(scenario) + " --seed " + std::to_string(seed));
+  return run_verb("run " + shell_word(scenario) + " --seed " + std::to_string(seed));
 }
 
 // Stops at the first failing seed, and prints its shrunk counterexample.
 inline testing::AssertionResult run_seeds(const std::string& scenario, uint64_t first,
                                           uint64_t last) {
-  return run_verb("fuzz " + cli::shell_word(scenario) +
+  return run_verb("fuzz " + shell_word(scenario) +
                   " --strategy random --until-failure --seed " + std::to_string(first) +
                   " --runs " + std::to_string(last - first + 1));
 }
 
 inline testing::AssertionResult run_every_schedule(const std::string& scenario) {
-  return run_verb("explore " + cli::shell_word(scenario));
+  return run_verb("explore " + shell_word(scenario));
 }
 
 // `property` is one of those in `check --help`. By default it is inferred from the operations.
 inline testing::AssertionResult check_history(const std::string& history,
                                               const std::string& property = "") {
-  const std::string asked = property.empty() ? "" : " --property " + cli::shell_word(property);
-  return run_verb("check " + cli::shell_word(history) + asked);
+  const std::string asked = property.empty() ? "" : " --property " + shell_word(property);
+  return run_verb("check " + shell_word(history) + asked);
 }
 
 }  // namespace ordain

@@ -1,8 +1,0 @@
-// Forwarding header.
-#pragma once
-
-#include "tools/files/typed_command.h"
-
-namespace ordain::cli {
-using namespace ordain;
-}
