@@ -23,7 +23,6 @@ endmacro()
 # ordain_family(NAME LAYERS_BELOW...): the layer of a folder of protocols/.
 macro(ordain_family name)
   ordain_layer(protocols_${name} protocols/${name} ${ARGN})
-  add_library(protocols_${name}_registration ALIAS protocols_${name})
   set(protocols_${name}_headers protocol)  # see precompiled.cmake
   list(APPEND ordain_families ${name})
 endmacro()
