@@ -66,7 +66,7 @@ struct Findings {
   bool is_exhaustive = false;  // the run stands for all paths of a search
   // For each type in a node's Records, the runs in which it was seen inside a message or a record.
   std::map<std::string, uint64_t> carried_records{};
-  // These count the runs with the like-named flags of RunNotes.
+  // These count the runs with the like-named flags of RunResult.
   uint64_t runs_without_liveness_property = 0, runs_ending_in_recovery = 0;
   TypeCounts by_type{};
 

@@ -23,12 +23,6 @@ class Payload;
 template <class T>
 class Signed;
 
-namespace detail {
-struct ShapeNotes {
-  bool is_signed = false;  // its JSON also has a signature's fields
-};
-}  // namespace detail
-
 struct StateShape {
   enum class Kind : uint8_t {
     opaque,
@@ -58,7 +52,7 @@ struct StateShape {
   bool is_found_by_key = false;
   std::string_view (*pattern)() = nullptr;  // null without a display_name()
   NumberPattern number_pattern = nullptr;   // null without a display_number()
-  detail::ShapeNotes detail{};
+  bool is_signed = false;                   // its JSON also has a signature's fields
 };
 
 // The display_pattern() of a field whose unsigned numbers are keys, printed as a story's words.
@@ -128,7 +122,7 @@ consteval StateShape unnamed_shape() {
   using Kind = StateShape::Kind;
   if constexpr (requires { typename T::JsonShape; }) {
     StateShape out = unnamed_shape<typename T::JsonShape>();
-    out.detail.is_signed |= kIsSigned<T>;
+    out.is_signed |= kIsSigned<T>;
     return out;
   } else if constexpr (WritesJson<T>) {
     return {std::is_same_v<T, Payload> ? Kind::payload : Kind::opaque};

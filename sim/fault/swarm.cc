@@ -87,7 +87,7 @@ std::string occasion_of(const Trigger& trigger) {
 // JSON reports call the fault by its `name`, and people by its `noun`.
 void add_entry(SwarmDraw& out, std::string_view name, std::string_view noun, std::string extent) {
   out.on.push_back(std::string(name) + extent);
-  out.detail.push_back({noun, std::move(extent)});
+  out.sampled.push_back({noun, std::move(extent)});
 }
 
 std::string_view sampled_noun(const Action& fault) {
@@ -220,7 +220,7 @@ SwarmDraw draw_swarm(const SwarmSpec& spec, const Choices& choices, NetworkConfi
     clocks.drift_low_ppm = -most;
     clocks.drift_high_ppm = most;
     out.on.push_back("clock drift up to " + std::to_string(most) + " ppm");
-    out.detail.push_back({"clock drift", "", most});
+    out.sampled.push_back({"clock drift", "", most});
   }
   draw_rules(spec, drawer, faults, out);
   return out;

@@ -52,8 +52,8 @@ struct SampledFault {
 
 // What a run drew: told with its failure.
 struct SwarmDraw {
-  std::vector<std::string> on;                         // "loss 3.1%", "crash every 1.2s"
-  std::vector<ordain::detail::SampledFault> detail{};  // internal
+  std::vector<std::string> on;  // "loss 3.1%", "crash every 1.2s"
+  std::vector<detail::SampledFault> sampled{};
 };
 
 // Draws from stream `fault` and adds what is on to the configuration.

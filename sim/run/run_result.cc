@@ -85,11 +85,11 @@ void Run::apply_run_rules() {
 
 // Without a liveness property, all goals count as reached even if every client waits for ever.
 void Run::note_unchecked_recovery() {
-  result_.detail.lacks_liveness_property =
+  result_.lacks_liveness_property =
       phases_.liveness().on && !has_liveness_property(monitor_, world_.groups());
-  if (result_.detail.lacks_liveness_property) result_.liveness.outcome = LivenessOutcome::unchecked;
+  if (result_.lacks_liveness_property) result_.liveness.outcome = LivenessOutcome::unchecked;
   for (const NodeId server : world_.groups().servers()) {
-    result_.detail.ends_in_recovery |=
+    result_.ends_in_recovery |=
         world_.down_limit_.awaits_fact(server) && world_.is_up(server) && !world_.is_faulty(server);
   }
 }
@@ -116,13 +116,13 @@ RunResult Run::finish() {
   check_bounds(monitor_, world_, limits_, out);
   out.messages = world_.messages();
   out.unhandled = world_.unhandled();
-  out.detail.inputs = report().inputs();
+  out.inputs = report().inputs();
   out.power_losses = world_.power_losses();
   out.last_data_loss = world_.last_data_loss();
   out.swarm = swarm_;
   out.struck = world_.struck();
   mark_unused_cuts(world_.network().cuts(), out.struck);
-  out.detail.unsent_overrides = unsent_overrides(world_);
+  out.unsent_overrides = unsent_overrides(world_);
   if (world_.story() != nullptr) {
     out.story_notes = world_.story()->notes;
     const AccountedRun run{out.seed, !swarm_.on.empty(), !out.violations.empty(),

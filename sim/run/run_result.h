@@ -48,16 +48,6 @@ struct RunOptions {
   detail::TraceSelector* filter = nullptr;       // internal
 };
 
-namespace detail {
-struct RunNotes {
-  bool lacks_liveness_property = false;      // although its liveness phase is on
-  bool ends_in_recovery = false;             // a running server has not reported its recovery fact
-  std::map<std::string, uint64_t> inputs{};  // see Report::note_input
-  std::vector<Site> unsent_overrides{};      // those of messages that were never sent
-  std::optional<std::vector<FactEvent>> step_facts{};  // see ScriptedSteps; set by execute()
-};
-}  // namespace detail
-
 struct RunResult {
   uint64_t seed = 0;
   Digest128 digest;
@@ -91,7 +81,11 @@ struct RunResult {
   std::optional<Time> last_data_loss{};   // when a fault last dropped or refused a program's data
   std::vector<StoryNote> story_notes{};
   std::shared_ptr<StoryAccount> story_account{};  // null without a story
-  detail::RunNotes detail{};
+  bool lacks_liveness_property = false;           // although its liveness phase is on
+  bool ends_in_recovery = false;             // a running server has not reported its recovery fact
+  std::map<std::string, uint64_t> inputs{};  // see Report::note_input
+  std::vector<Site> unsent_overrides{};      // those of messages that were never sent
+  std::optional<std::vector<FactEvent>> step_facts{};  // see ScriptedSteps; set by execute()
 
   void set_undecided(Undecided cause);  // sets both fields
   void count(const OpEvent& op);

@@ -15,7 +15,7 @@ Cast make_cast(const RunSpec& spec) {
     GroupSize size{group.name, group.servers, 0, 0, group.of_groups, group.hosts, group.naming};
     size.subject = group.subject;
     size.tolerated_byzantine = group.tolerated_byzantine;
-    size.refuses_misuse = group.detail.refuses_misuse;
+    size.refuses_misuse = group.registration.refuses_misuse;
     uint32_t unbuilt = group.of_groups ? group.servers : 0;
     for (auto& table : group.build()) {
       if (unbuilt > 0) {

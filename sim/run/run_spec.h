@@ -80,7 +80,7 @@ struct GroupSpec {
   size_t listeners = 0;  // the last properties, which only report to a strategy
   uint32_t tolerated_byzantine = 0;
   std::vector<std::string> need_honest_servers{};  // names of `properties`
-  detail::Registration detail{};
+  detail::Registration registration{};
   uint32_t mortal_clients = 0;  // see Group
   bool runs_programs() const { return subject != TestSubject::protocol; }
 };

@@ -116,7 +116,7 @@ void add_rule_entry(Protocol& protocol, const PropertyText& text,
                     const std::shared_ptr<Rule>& rule) {
   SIM_ASSERT(text.kind == PropertyKind::always);
   rule->name = text.name;
-  protocol.detail.note_own_property(text.name);
+  protocol.registration.note_own_property(text.name);
   const auto make = [rule](const ClusterPlan& plan) { return make_as<Property, P>(rule, plan); };
   protocol.properties.push_back({std::string(text.name), std::string(text.about),
                                  PropertyKind::always, make, text.needs_simulator});

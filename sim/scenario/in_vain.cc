@@ -184,7 +184,7 @@ std::vector<uint32_t> written_rules(const Scenario& scenario) {
 
 // Those of messages and of faults can be told; how often a node or a disk has chosen is not known.
 bool was_made(const Site& site, const Scenario& scenario, const RunResult& result) {
-  if (site.stream == Stream::link) return !is_listed(site, result.detail.unsent_overrides);
+  if (site.stream == Stream::link) return !is_listed(site, result.unsent_overrides);
   if (site.stream != Stream::fault || !scenario.swarm.empty()) return true;
   for (uint32_t i = 0; i < scenario.faults.size(); ++i) {
     const uint32_t id = scenario.faults[i].id;
@@ -259,8 +259,8 @@ std::vector<ScriptedStep> written_steps(const Scenario& scenario,
 
 // Each step waits for the one before, so a swarm's faults keep the last ones from many runs.
 void add_steps(const Scenario& scenario, const RunResult& result, std::vector<FaultEffect>& out) {
-  if (!result.detail.step_facts || !has_ended(scenario, result)) return;
-  for (const ScriptedStep& step : written_steps(scenario, *result.detail.step_facts)) {
+  if (!result.step_facts || !has_ended(scenario, result)) return;
+  for (const ScriptedStep& step : written_steps(scenario, *result.step_facts)) {
     out.push_back({scenario.tree.at_pointer(step.pointer)->place, step.pointer, step.kind,
                    step.why_idle.empty(), step.why_idle, false, true, is_sampled(scenario)});
   }

@@ -261,7 +261,7 @@ std::vector<std::string> Loader::names_of_properties() const {
   std::vector<std::string> out;
   for (const Protocol* protocol : protocols_) {
     for (std::string& name : names_of(protocol->properties)) out.push_back(std::move(name));
-    if (protocol->detail.has_own_clients()) out.emplace_back(detail::kWellFormed);
+    if (protocol->registration.has_own_clients()) out.emplace_back(detail::kWellFormed);
   }
   for (const ScenarioGroup& group : out_.groups) {
     for (const PropertyEntry& added : additions_of(group).properties) out.push_back(added.name);

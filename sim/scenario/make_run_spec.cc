@@ -134,10 +134,10 @@ GroupSpec spec_of(const ScenarioGroup& group, const Protocol& protocol) {
   };
   out.naming = naming_of(protocol, group.plan);
   out.subject = protocol.subject();
-  out.detail = protocol.detail;
-  out.detail.refuses_misuse =
-      out.detail.is_reviewed && !group.plan.rules().has(quirk::checks_on_request);
-  if (out.detail.refuses_misuse && out.detail.has_own_clients() && out.clients > 0) {
+  out.registration = protocol.registration;
+  out.registration.refuses_misuse =
+      out.registration.is_reviewed && !group.plan.rules().has(quirk::checks_on_request);
+  if (out.registration.refuses_misuse && out.registration.has_own_clients() && out.clients > 0) {
     out.properties.emplace_back(
         [servers = out.servers] { return detail::well_formed_history(servers); });
   }

@@ -297,7 +297,7 @@ struct Protocol {
   // It was bundled after users could choose its name, so Registry::add() lets theirs replace it.
   bool is_replaceable = false;
   std::shared_ptr<const detail::RunPolicy> run_policy{};  // internal: see RunSpec::policy
-  detail::Registration detail{};
+  detail::Registration registration{};
   // A campaign must show that the system works: actions get responses, and all features occur.
   Strictness strict_campaigns{};
   // The faults that may stop its progress, but under which it stays safe: {&Tolerance::bit_rot}.

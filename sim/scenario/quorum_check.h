@@ -207,7 +207,7 @@ detail::QuorumModifiers<detail::ValueOfField<Claim>> add_quorum_check(Protocol& 
   rule->claim = detail::fact_field(claim);
   rule->supports = detail::fact_fields<T>(support, more...);
   detail::add_rule_entry<detail::QuorumProperty<T>>(protocol, text, rule);
-  protocol.detail.own_properties[rule->name] = rule->claim.type;
+  protocol.registration.own_properties[rule->name] = rule->claim.type;
   return detail::QuorumModifiers<T>(rule);
 }
 

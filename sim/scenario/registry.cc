@@ -14,9 +14,9 @@ namespace ordain {
 namespace {
 
 void review_registration(Protocol& protocol) {
-  protocol.detail.unregistered.names->clear();
-  protocol.detail.optional_facts = protocol.coverage_exceptions.facts;
-  std::set<std::string>& mistakes = protocol.detail.wrong_entries;
+  protocol.registration.unregistered.names->clear();
+  protocol.registration.optional_facts = protocol.coverage_exceptions.facts;
+  std::set<std::string>& mistakes = protocol.registration.wrong_entries;
   mistakes.clear();
   const std::vector<std::string> properties = names_of(protocol.properties);
   for (const std::vector<std::string>& names : {properties, names_of(protocol.mutants)}) {
@@ -42,7 +42,7 @@ void review_registration(Protocol& protocol) {
 
 void check_registration(const Protocol& protocol) {
   std::vector<Problem> problems;
-  for (std::string& text : protocol.detail.all_mistakes())
+  for (std::string& text : protocol.registration.all_mistakes())
     problems.push_back({"", std::move(text), "", ""});
   if (!problems.empty()) throw InputError("the registration of " + protocol.name, problems);
 }
@@ -113,7 +113,8 @@ void mark_user_code(Protocol& protocol) {
 
 void Registry::add(Protocol protocol) {
   if (protocol.runs_programs) protocol.strict_campaigns = false;
-  if (protocol.detail.add_implied_checks != nullptr) protocol.detail.add_implied_checks(protocol);
+  if (protocol.registration.add_implied_checks != nullptr)
+    protocol.registration.add_implied_checks(protocol);
   mark_user_code(protocol);
   const std::string called = protocol_called(*this, protocol.name);
   std::erase_if(protocols_, [&](const Protocol& known) {
@@ -128,9 +129,9 @@ void Registry::add(Protocol protocol) {
       protocol.facts.push_back(type);
     }
   }
-  if (protocol.is_replaceable || !protocol.detail.is_reviewed)
-    protocol.detail = {};  // it is bundled
-  if (protocol.detail.is_reviewed) review_registration(protocol);
+  if (protocol.is_replaceable || !protocol.registration.is_reviewed)
+    protocol.registration = {};  // it is bundled
+  if (protocol.registration.is_reviewed) review_registration(protocol);
   protocols_.push_back(std::move(protocol));
 }
 

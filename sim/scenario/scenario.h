@@ -39,11 +39,6 @@ struct SampledRange {
 };
 
 struct SwarmVariants;  // swarm/variants.h
-
-struct ScenarioSwarm {
-  std::vector<SampledRange> sampled{};
-  std::shared_ptr<const SwarmVariants> variants{};  // null unless it is the default swarm
-};
 }  // namespace detail
 
 struct NamedFault;  // faults/named_faults.h
@@ -114,7 +109,9 @@ struct Scenario {
   RequestedKinds requested{};
   bool has_chosen_faults = false;  // by a strategy or a search, in place of the written ones
 
-  ordain::detail::ScenarioSwarm detail{};  // internal
+  std::vector<detail::SampledRange> sampled_ranges{};
+  std::shared_ptr<const detail::SwarmVariants>
+      swarm_variants{};  // null unless it is the default swarm
   // Of a repro from a file: loads another tree with the same options (repro_origin.h). May be null.
   std::function<Scenario(Value, const Registry&)> load_alike{};
 

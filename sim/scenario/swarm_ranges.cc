@@ -251,7 +251,7 @@ std::optional<Scenario> valid_draw(const Scenario& scenario, const Registry& reg
       if (must_arm) require_armed_story(out, registry);
       prepare_groups(out, registry);
       out.drawn = std::move(drawn.told);
-      out.detail.sampled = std::move(drawn.ranges);
+      out.sampled_ranges = std::move(drawn.ranges);
       return out;
     } catch (const InputError&) {  // these do not go together: others
     }

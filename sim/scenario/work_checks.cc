@@ -7,7 +7,7 @@ namespace ordain {
 namespace {
 
 void add_work_entry(Protocol& protocol, PropertyEntry entry, CheckedWhen when) {
-  protocol.detail.note_entry(entry.name);
+  protocol.registration.note_entry(entry.name);
   entry.on_request = when == CheckedWhen::on_request;
   protocol.properties.push_back(std::move(entry));
 }

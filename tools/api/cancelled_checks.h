@@ -23,7 +23,7 @@ inline std::vector<std::string> cancelled_checks(const Scenario& scenario,
       std::count_if(entries.begin(), entries.end(), std::mem_fn(&StoryEntry::is_check)))
     out.emplace_back("expectations");
   if (scenario.liveness.on && result.liveness.outcome == LivenessOutcome::unchecked &&
-      !result.detail.lacks_liveness_property)
+      !result.lacks_liveness_property)
     out.emplace_back("liveness");
   return out;
 }

@@ -145,7 +145,7 @@ Evidence activity_of_search(const Scenario& scenario, const ExploredInput& input
   const bool has_input =
       input.has_fact || input.checks_states || (input.checks_operations && !input.invoked.empty());
   Evidence out{.watched_runs = 1, .runs_with_input = has_input ? 1U : 0U};
-  out.detail = input.detail;
+  out.findings = input.findings;
   out.runs_with_facts = input.has_fact ? 1 : 0;
   out.runs_with_elections = input.has_election ? 1 : 0;
   out.explored_operations =

@@ -55,9 +55,9 @@ Scenarios read_scenarios(const Registry& registry, const std::vector<std::string
         main.arguments = shell_word(path) + shell_text(request_arguments(request, inputs));
       main.is_as_given = decoding == Decoding::text;
       prepare_groups(main.scenario, registry);
-      main.detail = {.is_whole_system = whole_system_called(registry, path) != nullptr,
-                     .has_options = changes_scenario(request) || !inputs.empty(),
-                     .size_advice = size_advice(main.scenario, registry)};
+      main.is_whole_system = whole_system_called(registry, path) != nullptr;
+      main.has_options = changes_scenario(request) || !inputs.empty();
+      main.size_advice = size_advice(main.scenario, registry);
       Scenarios further =
           further_scenarios(registry, path, request, main.scenario, !inputs.empty());
       std::move(further.begin(), further.end(), std::back_inserter(out));
@@ -150,7 +150,7 @@ CampaignOutcome run_or_continue(const Registry& registry, const Scenarios& scena
   campaign.stop = [&] { return options.control.stopped(); };
   ordain::detail::SlowRun slow;
   campaign.progress = [&](const CampaignProgress& at) {
-    slow = at.detail;
+    slow = at.slow_run;
     const std::string note =  // one line has no room for both
         slow.seed.empty() ? count(at.failures, "distinct failure") : slow_run_text(slow, "has");
     options.control.report({"runs", at.runs, at.of, note});
@@ -279,7 +279,7 @@ FuzzOutcome fuzz_loaded(const Registry& registry, LoadedCampaign loaded, FuzzOpt
     if (loaded.on_unexpected && !run.conclusion.passed()) loaded.on_unexpected(run);
   }
   out.campaign = run_or_continue(registry, out.scenarios, options, early);
-  out.campaign.detail.single_runs = std::move(single_runs);
+  out.campaign.single_runs = std::move(single_runs);
   early.remove_uncited(out.campaign);
   out.options.strategy = out.campaign.strategy;
   out.options.first_run = nullptr;
@@ -313,7 +313,7 @@ FuzzOutcome merge(const Registry& registry, const std::vector<std::string>& path
   const ReproFolder folder(options.repros.folder);
   FuzzOutcome out{
       {}, std::move(merged.scenarios), std::move(merged.options), std::move(merged.outcome), {}};
-  out.campaign.detail.single_runs =
+  out.campaign.single_runs =
       run_single_scenarios(registry, out.scenarios, out.options.workers, options.control);
   conclude_campaign(registry, options.repros, options.control, {}, out);
   return out;

@@ -90,7 +90,7 @@ bool is_same_request(Value saved, EngineRules rules, const Scenario& typed,
 // An unchanged scenario stays as it was loaded, since only then do its runs have seed tokens.
 CampaignScenario as_saved(CampaignScenario own, const std::string& text, const std::string& file,
                           const Registry& registry) {
-  own.detail.saved_text = text;
+  own.saved_text = text;
   if (own.scenario.tree.find("playground") == nullptr &&
       compare_saved(text, portable_text(own.scenario.tree, file)).same)
     return own;
@@ -116,7 +116,7 @@ CampaignScenario further_called(const Value* name, const std::vector<CampaignSce
   }
   CampaignScenario out = typed[system.first];
   out.role = ScenarioRole::further_swarm;
-  out.detail.is_whole_system = false;
+  out.is_whole_system = false;
   return out;
 }
 
@@ -138,14 +138,14 @@ std::optional<std::vector<CampaignScenario>> saved_scenarios(
     const size_t first = out.size();
     if (!is_at(first, system.first)) return std::nullopt;
     out.push_back(as_saved(main, saved.scenarios[first], file, registry));
-    if (!main.detail.is_whole_system) continue;
+    if (!main.is_whole_system) continue;
     for (size_t i = out.size(); i < trees.size() && !is_at(i, system.end); ++i) {
       out.push_back(as_saved(further_called(trees[i].find("name"), typed, system),
                              saved.scenarios[i], file, registry));
       if (out.back().scenario.protocol != main.scenario.protocol) return std::nullopt;
     }
     // Only a campaign of all swarms has planned the system's other scenarios too.
-    out[first].detail.is_whole_system = out.size() - first == system.size();
+    out[first].is_whole_system = out.size() - first == system.size();
   }
   if (out.size() < trees.size()) return std::nullopt;
   return out;

@@ -118,7 +118,7 @@ class SystemSwarms {
                     .path = word_,
                     .arguments = has_options ? name + options_ : name,
                     .role = role,
-                    .detail = {.has_options = has_options}});
+                    .has_options = has_options});
   }
 
   const Registry& registry_;
@@ -206,7 +206,7 @@ Scenario load_for_seed(const Registry& registry, const std::string& path, Scenar
   }
   if (!inputs.empty() || belongs_to(token, main)) return main;
   for (CampaignScenario& each : further_scenarios(registry, path, request, main)) {
-    if (each.detail.has_options == changes_scenario(request) && belongs_to(token, each.scenario))
+    if (each.has_options == changes_scenario(request) && belongs_to(token, each.scenario))
       return std::move(each.scenario);
   }
   return main;

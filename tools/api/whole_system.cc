@@ -28,8 +28,7 @@ RunSummary unanswered_run(const Scenario& scenario, const WorkResult& result) {
 
 // Returns null unless the scenario is the main one of a whole system.
 const Protocol* whole_system_of(const CampaignScenario& main, const Registry& registry) {
-  return main.detail.is_whole_system ? registry.find(protocol_called(registry, main.path))
-                                     : nullptr;
+  return main.is_whole_system ? registry.find(protocol_called(registry, main.path)) : nullptr;
 }
 
 std::vector<std::string> single_scenarios_of(const Registry& registry,

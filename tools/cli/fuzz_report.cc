@@ -206,7 +206,7 @@ std::string scenario_text(const FuzzReport& report, size_t i, const Palette& pal
 std::string system_text(const FuzzReport& report, SystemRange system, const Palette& palette) {
   Tally tally{Scenario{}};
   std::vector<std::string> swarms, unfinished, unchanged;
-  const bool has_options = report.scenarios[system.first].detail.has_options;
+  const bool has_options = report.scenarios[system.first].has_options;
   std::string remarks;
   for (size_t i = system.first; i < system.end; ++i) {
     const ScenarioOutcome& outcome = report.outcome.scenarios[i];
@@ -215,7 +215,7 @@ std::string system_text(const FuzzReport& report, SystemRange system, const Pale
     tally.add(outcome);
     if (each.role != ScenarioRole::mutant_scenario)
       swarms.push_back(name + " " + std::to_string(outcome.runs));
-    if (has_options && !each.detail.has_options) unchanged.push_back(name);
+    if (has_options && !each.has_options) unchanged.push_back(name);
     unfinished.insert(unfinished.end(), outcome.unfinished_seeds.begin(),
                       outcome.unfinished_seeds.end());
     remarks += mutant_scenario_row(each, palette) + nondeterminism_rows(outcome, palette);
@@ -314,7 +314,7 @@ void write_scenario_member(JsonWriter& out, const FuzzReport& report, size_t i) 
   out.field("path", scenario.path);
   out.field("protocol", scenario.scenario.protocol);
   if (scenario.role == ScenarioRole::mutant_scenario) out.field("mutant_scenario", true);
-  if (scenario.detail.has_options) out.field("changed_by_options", true);
+  if (scenario.has_options) out.field("changed_by_options", true);
   write_old_rules(out, scenario.scenario);
   out.field("runs", outcome.runs);
   out.field("failures", static_cast<uint64_t>(outcome.failures.size()));

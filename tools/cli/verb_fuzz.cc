@@ -290,8 +290,7 @@ Report FuzzJob::execute() {
       out.add(warnings_about(each.scenario, each.scenario.story->warnings));
   }
   for (size_t i = 0; i < outcome.campaign.scenarios.size(); ++i) {
-    if (outcome.scenarios[i].detail.has_options != outcome.scenarios[0].detail.has_options)
-      continue;
+    if (outcome.scenarios[i].has_options != outcome.scenarios[0].has_options) continue;
     out.add(fault_warnings(registry, request.selected_faults(), outcome.scenarios[i].scenario,
                            conclude(outcome.campaign.scenarios[i]), outcome.scenarios.size() > 1));
   }

@@ -35,7 +35,7 @@ void add_completion_entry(Protocol& protocol, Completion::Demand demand) {
     config.story_clients = plan.story_clients;
     return Completion(config, demand, plan.rules()).clone();
   };
-  protocol.detail.note_entry(entry.name);
+  protocol.registration.note_entry(entry.name);
 }
 
 }  // namespace
@@ -46,9 +46,9 @@ void add_mutant(Protocol& protocol, std::string_view name, Slip mutator, MutantT
   entry.about = std::move(text.about);
   entry.violates = std::move(text.violates);
   entry.slip = mutator;
-  protocol.detail.note_entry(name);
+  protocol.registration.note_entry(name);
   if (name == "?")
-    protocol.detail.mistakes.insert("a mutant is missing from the description of its enum");
+    protocol.registration.mistakes.insert("a mutant is missing from the description of its enum");
 }
 
 void add_completion_check(Protocol& protocol) {
@@ -80,7 +80,7 @@ void detail::add_invariant_entry(Protocol& protocol, const InvariantText& text,
   const auto make = [text, own = std::move(check)](const ClusterPlan& plan) {
     return invariant_for(plan, text, own).clone();
   };
-  protocol.detail.note_entry(text.name);
+  protocol.registration.note_entry(text.name);
   protocol.properties.push_back({text.name, text.about, PropertyKind::always, make});
 }
 
@@ -89,7 +89,7 @@ void detail::add_eventual_entry(Protocol& protocol, const InvariantText& text, I
   const auto make = [text, holds_for, own = std::move(check)](const ClusterPlan& plan) {
     return EventualInvariant(invariant_for(plan, text, own), holds_for).clone();
   };
-  protocol.detail.note_entry(text.name);
+  protocol.registration.note_entry(text.name);
   protocol.properties.push_back({text.name, text.about, PropertyKind::eventually, make});
 }
 
@@ -99,7 +99,7 @@ namespace ordain::kv {
 namespace {
 
 void add_workloads(Protocol& protocol, Workloads offered) {
-  protocol.detail.has_bundled_clients = true;
+  protocol.registration.has_bundled_clients = true;
   if (offered == Workloads::all) {
     // The state machine's own mutants need the protocol's help, so they are left out.
     const size_t own_mutants = protocol.mutants.size();

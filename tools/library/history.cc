@@ -136,7 +136,7 @@ void add_history_check(Protocol& protocol, const std::string& property, const st
   settings->request.model = model;
   settings->history.stores.emplace_back().initial =
       protocol.initial ? check::Value(*protocol.initial) : check::Value();
-  protocol.detail.note_own_property(settings->name);
+  protocol.registration.note_own_property(settings->name);
   protocol.properties.push_back(
       {settings->name, "the history passes `ordain check --property " + property + "`",
        PropertyKind::always,

@@ -46,7 +46,7 @@ void StoryEvidence::add(const StoryEvidence& more) {
 
 void Evidence::add(const Evidence& more) {
   story.add(more.story);
-  detail.add(more.detail);
+  findings.add(more.findings);
   for (const auto member : kEvidenceCounts) this->*member += more.*member;
   longest_recovery = std::max(longest_recovery, more.longest_recovery);
   watched_runs += more.watched_runs;

@@ -88,7 +88,7 @@ struct Evidence {
   std::map<std::string, uint64_t> messages{}, timers{}, picks{};
   StoryEvidence story{};
   std::map<std::string, uint64_t> fault_kinds{};  // internal; see campaign/fault_account.h
-  detail::Findings detail{};
+  detail::Findings findings{};
 
   void add(const Evidence& more);
   std::vector<std::string> faults_without_effect() const;

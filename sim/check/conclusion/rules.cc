@@ -125,7 +125,7 @@ std::string time_scales(const RuleInput& in) {
 }
 
 std::string property_input(const RuleInput& in) {
-  const detail::Findings& found = in.evidence->detail;
+  const detail::Findings& found = in.evidence->findings;
   if (!in.needs_inputs && !found.is_exhaustive) return "";
   if (in.may_be_blocked && !in.story_has_checks) return "";
   return detail::missing_inputs_text(found.inputs, in.subject);
@@ -150,7 +150,7 @@ std::string unjudged_expectations(const RuleInput& in) {
 std::string cancelled_liveness(const RuleInput& in) {
   const Evidence& sum = *in.evidence;
   if (in.is_single_run || !in.has_continuation || !in.checks_liveness) return "";
-  if (sum.recovered_runs + sum.detail.runs_without_liveness_property > 0) return "";
+  if (sum.recovered_runs + sum.findings.runs_without_liveness_property > 0) return "";
   return R"("continuation" cancelled the liveness check in every run; )"
          R"(remove that key, or set "liveness" to false)";
 }

@@ -22,7 +22,7 @@ class Activity::Observer final : public PropertyOf<Observer> {
       activity.has_input_ |= property->as_state_invariant() != nullptr;
       checks_operations_ |= property->wants_operations();
       // A user's own clients may report only facts.
-      if (checks_operations_ && group.clients > 0 && !group.detail.has_own_clients()) {
+      if (checks_operations_ && group.clients > 0 && !group.registration.has_own_clients()) {
         // This saves a call for each fact. The counts of operations already show idle clients.
         activity.has_input_ = true;
         facts_.clear();
@@ -88,7 +88,7 @@ class Activity::Observer final : public PropertyOf<Observer> {
 class Activity::Review final : public PropertyOf<Review> {
  public:
   Review(const GroupSpec& group, detail::Findings& out) : out_(&out) {
-    for (const auto& make : group.properties) reviewer_.watch(*make(), group.detail, out);
+    for (const auto& make : group.properties) reviewer_.watch(*make(), group.registration, out);
   }
 
   std::string_view name() const override { return "review"; }
@@ -112,7 +112,7 @@ void Activity::watch(RunSpec& spec) {
     watched_ = true;
     Observer observer(group, spec.groups.back().of_groups && !group.of_groups, *this);
     if (!spec.groups.back().of_groups) observer.watch_work(group);
-    if (group.detail.is_reviewed)
+    if (group.registration.is_reviewed)
       group.properties.emplace_back([review = Review(group, findings_)] { return review.clone(); });
     group.properties.emplace_back([observer] { return observer.clone(); });
   }
@@ -126,7 +126,7 @@ Evidence Activity::evidence() const {
     evidence.operations[std::string(enum_name(function))] += ok ? 1 : 0;
   for (const auto& [name, ok] : calls_) evidence.operations[name] += ok ? 1 : 0;
   for (const auto& [name, ok] : group_work_) evidence.operations[name] += ok ? 1 : 0;
-  evidence.detail = findings_;
+  evidence.findings = findings_;
   return evidence;
 }
 

@@ -238,8 +238,8 @@ void Campaign::tell(const Track& current, uint64_t of_batch) {
   progress.of = (progress.of + options_.shard.of - 1) / options_.shard.of;
   progress.failures = failures.size();
   if (const auto slow = slow_runs_.slowest(elapsed_ms())) {
-    progress.detail = {seed_of_unfinished(current, slow->run), milliseconds(slow->ms),
-                       milliseconds(slow->usual_ms)};
+    progress.slow_run = {seed_of_unfinished(current, slow->run), milliseconds(slow->ms),
+                         milliseconds(slow->usual_ms)};
   }
   options_.progress(progress);
 }

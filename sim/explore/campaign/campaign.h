@@ -20,24 +20,17 @@ namespace ordain {
 // The last two belong to the main scenario before them (system_campaign.h).
 enum class ScenarioRole : uint8_t { main, further_swarm, mutant_scenario };
 
-namespace detail {
-// What the command has shown about a scenario. A shard's report keeps it for `merge`.
-struct CampaignScope {
-  bool is_whole_system = false;  // it is the main swarm of a system with all of its scenarios
-  bool has_options =
-      false;  // such as --set or --mutant, which change only the swarms that they fit
-  std::string size_advice{};  // see sim/scenario/swarm/cluster_size.h
-  std::string saved_text{};   // in the header of an earlier engine's campaign; otherwise empty
-};
-}  // namespace detail
-
 struct CampaignScenario {
   Scenario scenario;
   std::string path;
   std::string arguments{};  // with which `run` loads it, quoted for a shell; empty if unknown
   bool is_as_given = true;  // false: it was adapted to a campaign that an earlier engine began
   ScenarioRole role = ScenarioRole::main;
-  detail::CampaignScope detail{};
+  // A shard's report keeps the next three for `merge`.
+  bool is_whole_system = false;  // it is the main swarm of a system with all of its scenarios
+  bool has_options = false;      // such as --set, which change only the swarms that they fit
+  std::string size_advice{};     // see sim/scenario/swarm/cluster_size.h
+  std::string saved_text{};      // in the header of an earlier engine's campaign; otherwise empty
 };
 
 inline constexpr const char* kDefaultStrategy = "default";
@@ -54,7 +47,7 @@ struct CampaignProgress {
   uint64_t runs = 0;
   uint64_t of = 0;        // 0: not known
   uint64_t failures = 0;  // distinct ones
-  detail::SlowRun detail{};
+  detail::SlowRun slow_run{};
 };
 
 struct DistinctFailure;
@@ -153,10 +146,6 @@ struct SingleRun {
   std::string command;  // that repeats it
   Conclusion conclusion;
 };
-
-struct SystemOutcome {
-  std::vector<SingleRun> single_runs{};
-};
 }  // namespace detail
 
 struct CampaignOutcome {
@@ -167,7 +156,7 @@ struct CampaignOutcome {
   std::string strategy{};     // that it ran with; empty in a merged campaign
   uint64_t resumed_runs = 0;  // read from the resume file or report
   BlockSize block_size = BlockSize::many_runs;
-  detail::SystemOutcome detail{};
+  std::vector<detail::SingleRun> single_runs{};
 };
 
 // Throws InputError when the file to resume or report to cannot be used or belongs to another

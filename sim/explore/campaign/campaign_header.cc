@@ -24,8 +24,7 @@ ResumeHeader::ResumeHeader(const std::string& text) {
 }
 
 std::string text_in_header(const CampaignScenario& each, const CampaignOptions& options) {
-  return each.detail.saved_text.empty() ? options.saved_text(each.scenario.tree)
-                                        : each.detail.saved_text;
+  return each.saved_text.empty() ? options.saved_text(each.scenario.tree) : each.saved_text;
 }
 
 std::string resume_head(const std::vector<CampaignScenario>& scenarios,

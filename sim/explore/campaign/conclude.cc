@@ -109,7 +109,7 @@ Conclusion conclude(const ScenarioOutcome& outcome, bool interrupted) {
 }
 
 Conclusion conclude(const CampaignOutcome& outcome) {
-  return conclude_all(outcome.scenarios, outcome.interrupted, outcome.detail.single_runs);
+  return conclude_all(outcome.scenarios, outcome.interrupted, outcome.single_runs);
 }
 
 Conclusion conclude(const Scenario& scenario, const RunResult& result, const Evidence& activity) {

@@ -130,7 +130,7 @@ JudgedRun execute(const Scenario& sampled, RunSpec spec, const RunWatch& watch,
   if (steering.add_listeners) steering.add_listeners(spec);
   spec.group().listeners = spec.group().properties.size() - properties;
   RunResult result = drive_and_watch_faults(sampled, spec, watch, steering);
-  result.detail.step_facts = std::move(step_facts);
+  result.step_facts = std::move(step_facts);
   return judged_run(sampled, std::move(result), activity, steering.replaces_faults);
 }
 

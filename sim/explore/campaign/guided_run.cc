@@ -36,17 +36,17 @@ bool sets(const std::vector<std::string>& settings, std::string_view start) {
 // Adds what the strategy has chosen to what the swarm's ranges have sampled, or replaces it.
 void note_settings(const std::vector<std::string>& settings, Scenario& scenario) {
   const auto note = [&](const char* words) {
-    scenario.detail.sampled.push_back({scenario.drawn.emplace_back(words)});
+    scenario.sampled_ranges.push_back({scenario.drawn.emplace_back(words)});
   };
   const bool only_safety = sets(settings, "/liveness=false");
   if (sets(settings, "/clients=")) {
     std::erase_if(scenario.drawn, [](const auto& one) { return one.starts_with("clients"); });
-    std::erase_if(scenario.detail.sampled,
+    std::erase_if(scenario.sampled_ranges,
                   [](const auto& one) { return one.path.starts_with("clients"); });
     if (only_safety) return note("reading clients");
     const Value& clients = *scenario.tree.find("clients");
     scenario.drawn.push_back("clients " + write_value_inline(clients));
-    scenario.detail.sampled.push_back({"clients", clients});
+    scenario.sampled_ranges.push_back({"clients", clients});
   }
   if (only_safety) note("safety only");
   if (sets(settings, default_swarm::kSwarmOff)) note("a few intense faults");
@@ -89,7 +89,7 @@ void GuidedRun::change_workload() {
   if (workload_.empty()) return;
   PreparedRun changed = with_settings(scenario_, workload_, order_.registry);
   changed.scenario.drawn = std::move(scenario_.drawn);
-  changed.scenario.detail.sampled = std::move(scenario_.detail.sampled);
+  changed.scenario.sampled_ranges = std::move(scenario_.sampled_ranges);
   note_settings(workload_, changed.scenario);
   scenario_ = std::move(changed.scenario);
   spec_ = std::move(changed.spec);
@@ -219,7 +219,7 @@ Scenario with_choices(Scenario scenario, const Registry& registry, const RunSumm
   Scenario out = read_scenario(std::move(tree), scenario.source, registry);
   out.has_chosen_faults = true;
   out.drawn = prepared.scenario.drawn;
-  out.detail.sampled = prepared.scenario.detail.sampled;
+  out.sampled_ranges = prepared.scenario.sampled_ranges;
   note_settings(run.settings, out);
   return out;
 }

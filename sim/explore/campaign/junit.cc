@@ -199,8 +199,7 @@ std::string junit_xml(const std::vector<CampaignScenario>& scenarios,
         "no run reached " + join(one.unreached, ", ") + " in " + count(one.runs, "run");
     suites.back().cases.push_back({"reach", "", "", one.unreached.empty() ? "" : missed});
   }
-  if (!outcome.detail.single_runs.empty())
-    suites.push_back(suite_of_single_runs(outcome.detail.single_runs));
+  if (!outcome.single_runs.empty()) suites.push_back(suite_of_single_runs(outcome.single_runs));
   return junit_xml("ordain fuzz", suites);
 }
 

@@ -22,13 +22,13 @@ void add_declared_facts(const Scenario& scenario, const Registry& registry,
 // A renamed copy of a bundled protocol has inherited the flag, but not the system's swarms.
 bool requires_coverage(const Protocol& protocol) {
   return protocol.strict_campaigns &&
-         (protocol.detail.is_reviewed || bundled_system(protocol) != nullptr);
+         (protocol.registration.is_reviewed || bundled_system(protocol) != nullptr);
 }
 
 // A failure or another objection outranks a gap, and may be the reason for it.
 bool can_show_gaps(const CampaignScenario& swarm, const ScenarioOutcome& outcome) {
   return outcome.as_expected &&
-         outcome.evidence.detail.by_type.runs >= runs_of_role(swarm.role, CampaignOptions{}.runs);
+         outcome.evidence.findings.by_type.runs >= runs_of_role(swarm.role, CampaignOptions{}.runs);
 }
 
 // Returns phrases such as "the timer restart".
@@ -45,8 +45,8 @@ std::vector<std::string> coverage_gaps(const Protocol& protocol, ScenarioOutcome
   const CoverageExceptions& exceptions = protocol.coverage_exceptions;
   add("the message ", sum.evidence.messages, exceptions.messages);
   add("the timer ", sum.evidence.timers, exceptions.timers);
-  add("the fact ", sum.evidence.detail.by_type.facts, exceptions.facts);
-  add("the record ", sum.evidence.detail.records(), exceptions.records);
+  add("the fact ", sum.evidence.findings.by_type.facts, exceptions.facts);
+  add("the record ", sum.evidence.findings.records(), exceptions.records);
   add("the probe ", sum.probes, exceptions.probes);
   return out;
 }
@@ -57,12 +57,12 @@ void check_coverage(const std::vector<CampaignScenario>& scenarios, const Regist
                     CampaignOutcome& outcome, const std::string& strategy) {
   for (const SystemRange& system : system_ranges(scenarios)) {
     const CampaignScenario& main = scenarios[system.first];
-    bool is_whole = main.detail.is_whole_system && !main.detail.has_options &&
-                    strategy == kDefaultStrategy && !outcome.interrupted;
+    bool is_whole = main.is_whole_system && !main.has_options && strategy == kDefaultStrategy &&
+                    !outcome.interrupted;
     Tally sum{Scenario{}};
     for (size_t i = system.first; i < system.end; ++i) {
       ScenarioOutcome& each = outcome.scenarios[i];
-      add_declared_facts(scenarios[i].scenario, registry, each.evidence.detail.by_type);
+      add_declared_facts(scenarios[i].scenario, registry, each.evidence.findings.by_type);
       is_whole = is_whole && can_show_gaps(scenarios[i], each);
       if (is_whole) sum.add(each);
     }

@@ -136,25 +136,25 @@ void read_later_evidence(WireReader& in, std::map<std::string, uint64_t>& probes
 }
 
 void detail::write_remark_evidence(WireWriter& out, const Evidence& evidence) {
-  out.number(evidence.detail.runs_without_liveness_property);
-  out.number(evidence.detail.runs_ending_in_recovery);
+  out.number(evidence.findings.runs_without_liveness_property);
+  out.number(evidence.findings.runs_ending_in_recovery);
   out.counts({});  // an unused place
-  out.counts(evidence.detail.inputs);
-  out.number(evidence.detail.by_type.runs);
-  for (const auto member : kTypeCounts) out.counts(evidence.detail.by_type.*member);
-  out.counts(evidence.detail.carried_records);
+  out.counts(evidence.findings.inputs);
+  out.number(evidence.findings.by_type.runs);
+  for (const auto member : kTypeCounts) out.counts(evidence.findings.by_type.*member);
+  out.counts(evidence.findings.carried_records);
 }
 
 void detail::read_remark_evidence(WireReader& in, Evidence& out) {
   if (in.at_end()) return;
-  out.detail.runs_without_liveness_property = in.number();
-  out.detail.runs_ending_in_recovery = in.number();
+  out.findings.runs_without_liveness_property = in.number();
+  out.findings.runs_ending_in_recovery = in.number();
   in.counts();
-  out.detail.inputs = in.counts();
+  out.findings.inputs = in.counts();
   if (in.at_end()) return;
-  out.detail.by_type.runs = in.number();
-  for (const auto member : kTypeCounts) out.detail.by_type.*member = in.counts();
-  if (!in.at_end()) out.detail.carried_records = in.counts();
+  out.findings.by_type.runs = in.number();
+  for (const auto member : kTypeCounts) out.findings.by_type.*member = in.counts();
+  if (!in.at_end()) out.findings.carried_records = in.counts();
 }
 
 void write_story_evidence(WireWriter& out, const StoryEvidence& story) {

@@ -77,7 +77,11 @@ struct ReportedCampaign {
   CampaignOptions options;
   std::vector<std::string> paths, texts;  // of its scenarios
   std::vector<ScenarioRole> roles;
-  std::vector<detail::CampaignScope> scopes;
+  struct Scope {
+    bool is_whole_system = false, has_options = false;
+    std::string size_advice{};
+  };
+  std::vector<Scope> scopes;   // as in CampaignScenario
   bool marks_its_end = false;  // with kEndOfShard
 };
 
@@ -236,10 +240,12 @@ MergedCampaign Shards::merge(const ReportedScenarioLoader& load) {
   out.outcome.block_size = heads_.front().second.block_size;
   std::vector<Tally> tallies;
   for (uint64_t i = 0; i < campaign.texts.size(); ++i) {
-    out.scenarios.push_back(load_scenario_at(i, load));
-    out.scenarios.back().role = campaign.roles[i];
-    out.scenarios.back().detail = campaign.scopes[i];
-    tallies.emplace_back(out.scenarios.back().scenario);
+    CampaignScenario& each = out.scenarios.emplace_back(load_scenario_at(i, load));
+    each.role = campaign.roles[i];
+    each.is_whole_system = campaign.scopes[i].is_whole_system;
+    each.has_options = campaign.scopes[i].has_options;
+    each.size_advice = campaign.scopes[i].size_advice;
+    tallies.emplace_back(each.scenario);
   }
   for (const SystemRange& system : system_ranges(out.scenarios))
     out.options.runs == 0 ? add_all(out, system, tallies) : add_in_order(out, system, tallies);
@@ -343,10 +349,10 @@ std::string shard_head(const std::vector<CampaignScenario>& scenarios,
   for (size_t i = 1; i < scenarios.size(); ++i)
     campaign.number(static_cast<uint64_t>(scenarios[i].role));
   for (const CampaignScenario& each : scenarios) {
-    campaign.number(each.detail.is_whole_system ? 1 : 0);
-    campaign.text(each.detail.size_advice);
+    campaign.number(each.is_whole_system ? 1 : 0);
+    campaign.text(each.size_advice);
   }
-  for (const CampaignScenario& each : scenarios) campaign.number(each.detail.has_options ? 1 : 0);
+  for (const CampaignScenario& each : scenarios) campaign.number(each.has_options ? 1 : 0);
   WireWriter out;
   out.text(size == BlockSize::one_run ? kMarkOfSingleRuns : kMark);
   out.number(options.shard.number);

@@ -123,10 +123,10 @@ Evidence evidence_of(const Scenario& scenario, const RunResult& result, bool aim
     out.longest_recovery = liveness.waited;
   }
   // Programs have rules of their own about progress, and their users cannot add such a property.
-  if (result.detail.lacks_liveness_property && scenario.nodes.subject() == TestSubject::protocol)
-    out.detail.runs_without_liveness_property = 1;
-  if (result.detail.ends_in_recovery && result.violations.empty())
-    out.detail.runs_ending_in_recovery = 1;
+  if (result.lacks_liveness_property && scenario.nodes.subject() == TestSubject::protocol)
+    out.findings.runs_without_liveness_property = 1;
+  if (result.ends_in_recovery && result.violations.empty())
+    out.findings.runs_ending_in_recovery = 1;
   out.passing_runs = result.verdict == Verdict::pass ? 1 : 0;
   for (const auto& [names, times] : result.unhandled) out.unhandled[names] = 1;
   out.runs_with_messages = result.messages.sent > 0 && !scenario.groups.back().of_groups ? 1 : 0;
@@ -138,7 +138,7 @@ Evidence evidence_of(const Scenario& scenario, const RunResult& result, bool aim
   count_fault_rates(scenario, result, out);
   count_byzantine_runs(scenario, result, out);
   out.fault_kinds = observe_fault_kinds(scenario, result, aimed);
-  out.detail.inputs = result.detail.inputs;
+  out.findings.inputs = result.inputs;
   if (scenario.story && scenario.story->is_drawn) return out;  // no other run has its entries
   const bool continues_story = scenario.story && scenario.story->first_added > 0U;
   if (can_be_workload(scenario) || continues_story)

@@ -34,14 +34,14 @@ void settle_system(std::span<ScenarioOutcome> outcomes) {
 // A property needs its input in only one of a campaign's scenarios.
 void share_inputs(const std::vector<CampaignScenario>& scenarios, CampaignOutcome& outcome) {
   detail::Findings all;
-  for (const ScenarioOutcome& each : outcome.scenarios) all.add(each.evidence.detail);
+  for (const ScenarioOutcome& each : outcome.scenarios) all.add(each.evidence.findings);
   for (size_t i = 0; i < scenarios.size(); ++i) {
     ScenarioOutcome& each = outcome.scenarios[i];
     const auto found =
         std::find_if(each.objections.begin(), each.objections.end(),
                      [](const auto& reason) { return reason.rule == VerdictRule::property_input; });
     if (found == each.objections.end()) continue;
-    std::map<std::string, uint64_t> inputs = each.evidence.detail.inputs;
+    std::map<std::string, uint64_t> inputs = each.evidence.findings.inputs;
     for (auto& [lack, runs] : inputs) runs = all.inputs[lack];
     found->text = detail::missing_inputs_text(inputs, scenarios[i].scenario.nodes.subject());
     if (!found->text.empty()) continue;

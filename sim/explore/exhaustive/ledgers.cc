@@ -39,7 +39,7 @@ void tell(Property& property, const LocalEffects::Seen& seen, Report& report) {
 
 Ledgers::Ledgers(const RunSpec& spec, Groups groups)
     : groups_(std::move(groups)), leader_tag_(spec.group().leader.tag) {
-  input_.detail.is_exhaustive = true;
+  input_.findings.is_exhaustive = true;
   input_.has_election = spec.group().leader.type != nullptr;
   Ledger first;
   for (const auto& make : spec.group().properties) {
@@ -50,7 +50,7 @@ Ledgers::Ledgers(const RunSpec& spec, Groups groups)
       invariants_.push_back(std::move(property));
       continue;
     }
-    reviewer_.watch(*property, spec.group().detail, input_.detail);
+    reviewer_.watch(*property, spec.group().registration, input_.findings);
     Kind& kind = kinds_.emplace_back();
     kind.facts = property->facts();
     kind.operations = property->wants_operations();
@@ -81,10 +81,10 @@ void Ledgers::note_input(const LocalEffects::Seen& seen) {
   if (seen.kind == LocalEffects::Seen::Kind::operation) {
     const OpEvent& op = seen.operation;
     (op.phase == OpPhase::ok ? input_.ok : input_.invoked).emplace(seen.node, op.number);
-    reviewer_.on_input(nullptr, input_.detail);
+    reviewer_.on_input(nullptr, input_.findings);
   }
   if (seen.kind != LocalEffects::Seen::Kind::fact) return;
-  reviewer_.on_input(seen.fact.type, input_.detail);
+  reviewer_.on_input(seen.fact.type, input_.findings);
   if (input_.awaits_job && job_->ends_job(seen.fact)) input_.awaits_job = false;
   for (const Kind& kind : kinds_) {
     if (kind.fresh->kind() != PropertyKind::always || !wants(kind, seen)) continue;
@@ -154,7 +154,7 @@ Ledgers::After Ledgers::hear_alone(Kind& kind, uint32_t page, uint32_t batch) {
   }
   if (heard && property->can_finish_at_any_step()) property->finish(report);
   for (const auto& [probe, times] : report.probes()) hit_.insert(probe);
-  for (const auto& [lack, runs] : report.inputs()) input_.detail.inputs[lack] |= runs;
+  for (const auto& [lack, runs] : report.inputs()) input_.findings.inputs[lack] |= runs;
   if (undecided_.empty()) undecided_ = report.undecided();
   After after{page, 0};
   if (!report.violations().empty()) {

@@ -35,7 +35,7 @@ struct ExploredInput {
   bool has_fact = false, has_election = false;
   bool checks_operations = false, checks_states = false;
   bool awaits_job = false;  // the protocol runs a job, which has ended on no path
-  detail::Findings detail{};
+  detail::Findings findings{};
 };
 
 // What ended the search before everything was seen.

@@ -255,8 +255,8 @@ void Aimed::choose_kind_of_run(const RunStart& start) {
            scenario->overrides.empty();
   };
   const bool may_vary = may_have(kFirstVariant);
-  const uint64_t variant = may_vary && scenario->detail.variants
-                               ? draw_variant(key_, *scenario->detail.variants)
+  const uint64_t variant = may_vary && scenario->swarm_variants
+                               ? draw_variant(key_, *scenario->swarm_variants)
                                : kNoVariant;
   const bool serves = may_vary && AimDice(derive_key(key_, 13)).percent(kServedKeys);
   const bool is_later = variant != kNoVariant || serves;

@@ -165,7 +165,7 @@ Evidence StepKinds::evidence(World& world,
         out.timers.emplace(std::move(name), 0);
     }
   }
-  detail::TypeCounts& by_type = out.detail.by_type;
+  detail::TypeCounts& by_type = out.findings.by_type;
   by_type.runs = 1;
   for (const CountedKind& kind : kinds_) {
     if (kind.cause == HandlerStep::Cause::message) by_type.messages[kind.name] += kind.count;
@@ -176,7 +176,7 @@ Evidence StepKinds::evidence(World& world,
   for (const CountedType& type : facts_) by_type.facts[type.name] += type.count;
   for (const CountedType& type : writes_) by_type.writes[type.name] += type.count;
   for (const std::string_view name : declared_records(world))
-    out.detail.carried_records.emplace(name, carried_.count(name));
+    out.findings.carried_records.emplace(name, carried_.count(name));
   return out;
 }
 

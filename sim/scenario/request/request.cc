@@ -130,7 +130,7 @@ Scenario expand_and_decode(Value tree, const std::string& source, const Registry
   }
   Scenario out = decode_scenario(std::move(tree), source, registry, settings, files);
   out.unexpanded = std::move(unexpanded);
-  out.detail.variants = std::move(expanded.variants);
+  out.swarm_variants = std::move(expanded.variants);
   Reading reading = reading_with(settings);
   check_ranges(out, registry, reading);
   check_sampled_overrides(out, registry, reading);

@@ -62,7 +62,7 @@ bool StateType::is_found_by_key() const {
 
 bool StateType::may_be_signed() const {
   return std::any_of(shapes_.begin(), shapes_.end(),
-                     [](const StateShape* shape) { return shape->detail.is_signed; });
+                     [](const StateShape* shape) { return shape->is_signed; });
 }
 
 bool StateType::is_field_of_records(std::string_view name) const {

@@ -217,7 +217,7 @@ std::optional<Scenario> draw_story(const Scenario& scenario, const Registry& reg
   story->is_drawn = true;
   out->story = std::move(story);
   out->drawn = scenario.drawn;
-  out->detail.sampled = scenario.detail.sampled;
+  out->sampled_ranges = scenario.sampled_ranges;
   return out;
 }
 

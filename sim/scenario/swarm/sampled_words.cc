@@ -52,10 +52,10 @@ std::string range_words(const detail::SampledRange& range) {
 
 std::vector<std::string> sampled_words(const Scenario& scenario, const SwarmDraw& faults) {
   std::vector<std::string> out;
-  out.reserve(scenario.detail.sampled.size() + faults.detail.size());
-  for (const detail::SampledRange& range : scenario.detail.sampled)
+  out.reserve(scenario.sampled_ranges.size() + faults.sampled.size());
+  for (const detail::SampledRange& range : scenario.sampled_ranges)
     out.push_back(range_words(range));
-  for (const auto& [noun, extent, drift_ppm] : faults.detail)
+  for (const auto& [noun, extent, drift_ppm] : faults.sampled)
     out.push_back(words(noun) + (drift_ppm ? " up to " + drift_text(*drift_ppm) : words(extent)));
   return out;
 }

@@ -37,7 +37,7 @@ class VariantBuilder {
       : scenario_(scenario),
         drawn_(drawn),
         registry_(registry),
-        known_(*scenario.detail.variants),
+        known_(*scenario.swarm_variants),
         scale_(scale),
         key_(key) {}
 
@@ -157,8 +157,8 @@ std::vector<std::string> variant_settings(Variant variant, const Scenario& scena
                                           const Scenario& drawn, const Registry& registry,
                                           uint64_t key) {
   const Value* rules = drawn.tree.at_pointer("/swarm/faults");
-  if (!scenario.detail.variants || rules == nullptr || drawn.swarm.chance.zero()) return {};
-  const auto& scales = scenario.detail.variants->scales;
+  if (!scenario.swarm_variants || rules == nullptr || drawn.swarm.chance.zero()) return {};
+  const auto& scales = scenario.swarm_variants->scales;
   const std::string text = write_value_inline(*rules);
   const auto at = std::find_if(scales.begin(), scales.end(),
                                [&](const auto& each) { return each.rules == text; });
@@ -170,7 +170,7 @@ std::vector<std::string> variant_settings(Variant variant, const Scenario& scena
   } else if (variant != Variant::safety_only) {
     out = builder.changing_leaders(variant == Variant::withheld_messages);
   } else if (at == scales.begin() && why_nothing_is_checked(drawn, registry, false).empty()) {
-    out = scenario.detail.variants->safety_only;
+    out = scenario.swarm_variants->safety_only;
   }
   if (out.empty() || !keeps_tolerance(drawn, out, registry)) return {};
   return out;

@@ -57,7 +57,7 @@ std::set<std::string> further_names(const std::string& word, const ScenarioReque
   const Scenario main = api::load_request(builtin_registry(), word, request);
   std::set<std::string> out;
   for (const auto& each : api::further_scenarios(builtin_registry(), word, request, main))
-    if (each.detail.has_options == api::changes_scenario(request)) out.insert(each.scenario.name);
+    if (each.has_options == api::changes_scenario(request)) out.insert(each.scenario.name);
   return out;
 }
 

@@ -147,7 +147,7 @@ std::string liveness_text(const RunReport& report) {
     if (liveness.outcome != LivenessOutcome::late || !report.conclusion.passed()) return "";
     return "late: recovered within " + approximate_duration(liveness.waited) + " of healing";
   }
-  if (report.result.detail.lacks_liveness_property)
+  if (report.result.lacks_liveness_property)
     return "not checked: this run has no liveness property";
   if (report.is_brief && liveness.outcome == LivenessOutcome::unchecked) return "undecided";
   if (!report.is_brief || liveness.outcome != LivenessOutcome::on_time)

@@ -18,7 +18,7 @@ bool has_step_counts(const Evidence& evidence) {
 }
 
 bool has_type_counts(const Evidence& evidence) {
-  return evidence.runs > 0 && evidence.detail.by_type.runs == evidence.runs;
+  return evidence.runs > 0 && evidence.findings.by_type.runs == evidence.runs;
 }
 
 // Faults have had few chances to hit these handlers.
@@ -46,7 +46,7 @@ std::string coverage_lines(const Evidence& evidence, const std::string& missed,
   };
   add("messages never received: ", evidence.messages);
   add("timers never fired: ", evidence.timers);
-  if (has_type_counts(evidence)) add("facts never reported: ", evidence.detail.by_type.facts);
+  if (has_type_counts(evidence)) add("facts never reported: ", evidence.findings.by_type.facts);
   add("BUGGIFY points and picks never used: ", evidence.picks);
   if (const std::string rare = rare_steps_text(evidence); !rare.empty())
     out += labelled(palette, out.empty() ? "coverage" : "", rare);
@@ -64,12 +64,12 @@ std::string liveness_rows(const Evidence& evidence, const Palette& palette) {
         approximate_duration(evidence.longest_recovery) + " of healing" +
         (evidence.late_runs > 0 ? late : ""));
   }
-  if (const uint64_t runs = evidence.detail.runs_without_liveness_property; runs > 0) {
+  if (const uint64_t runs = evidence.findings.runs_without_liveness_property; runs > 0) {
     add("not checked: " + count(runs, "run") +
         " had no liveness property; select one in /properties, or add one with "
         "add_eventual_invariant()");
   }
-  if (const uint64_t runs = evidence.detail.runs_ending_in_recovery; runs > 0) {
+  if (const uint64_t runs = evidence.findings.runs_ending_in_recovery; runs > 0) {
     add(count(runs, "run") +
         " ended with a server still recovering; to require that it finishes, use "
         "add_eventual_invariant()");
@@ -174,7 +174,8 @@ void write_evidence_members(JsonWriter& out, const Evidence& evidence) {
     out.field("messages", never_counted(evidence.messages));
     out.field("timers", never_counted(evidence.timers));
     out.field("buggify_points_and_picks", never_counted(evidence.picks));
-    if (has_type_counts(evidence)) out.field("facts", never_counted(evidence.detail.by_type.facts));
+    if (has_type_counts(evidence))
+      out.field("facts", never_counted(evidence.findings.by_type.facts));
     out.end_object();
   }
   out.key("liveness");
@@ -182,14 +183,14 @@ void write_evidence_members(JsonWriter& out, const Evidence& evidence) {
   out.field("recovered_runs", evidence.recovered_runs);
   out.field("late_runs", evidence.late_runs);
   out.field("longest_recovery_ns", evidence.longest_recovery.ns);
-  if (evidence.detail.runs_ending_in_recovery > 0)
-    out.field("runs_still_recovering", evidence.detail.runs_ending_in_recovery);
+  if (evidence.findings.runs_ending_in_recovery > 0)
+    out.field("runs_still_recovering", evidence.findings.runs_ending_in_recovery);
   out.end_object();
 }
 
 void write_type_counts(JsonWriter& out, const Evidence& evidence) {
   if (!has_type_counts(evidence)) return;
-  const ordain::detail::TypeCounts& by_type = evidence.detail.by_type;
+  const ordain::detail::TypeCounts& by_type = evidence.findings.by_type;
   const auto write = [&](const char* key, std::map<std::string, uint64_t> counts) {
     std::erase_if(counts, [](const auto& entry) { return entry.second == 0; });
     out.field(key, counts);

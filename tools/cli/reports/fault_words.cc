@@ -120,7 +120,7 @@ std::string sampled_heading(const Scenario& scenario, bool has_options) {
   std::string list;
   size_t omitted = 0;
   for (size_t i = 0; i < words.size(); ++i) {
-    const std::string& path = scenario.detail.sampled[i].path;
+    const std::string& path = scenario.sampled_ranges[i].path;
     if (path == "nodes" && scenario.nodes.servers().size() == 1)
       return "This seed sampled a cluster of only one server; --nodes sets the size.";
     if (!has_options || (path != "nodes" && !path.starts_with("config/"))) continue;

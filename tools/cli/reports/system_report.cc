@@ -17,7 +17,7 @@ using ordain::detail::SingleRun;
 
 std::string unexpected_scenario_rows(const CampaignOutcome& outcome, const Palette& palette) {
   std::string out;
-  for (const auto& [name, command, conclusion] : outcome.detail.single_runs) {
+  for (const auto& [name, command, conclusion] : outcome.single_runs) {
     if (conclusion.passed()) continue;
     const char* label = conclusion.status() == api::Status::undecided ? "undecided" : "failed";
     out += labelled(palette, label, name + ": " + conclusion.summary);
@@ -29,7 +29,7 @@ std::string unexpected_scenario_rows(const CampaignOutcome& outcome, const Palet
 }
 
 std::string single_runs_row(const CampaignOutcome& outcome, const Palette& palette) {
-  const std::vector<SingleRun>& runs = outcome.detail.single_runs;
+  const std::vector<SingleRun>& runs = outcome.single_runs;
   if (runs.empty()) return "";
   const auto passed = std::count_if(runs.begin(), runs.end(),
                                     [](const SingleRun& run) { return run.conclusion.passed(); });
@@ -39,8 +39,8 @@ std::string single_runs_row(const CampaignOutcome& outcome, const Palette& palet
 }
 
 void write_single_runs(JsonWriter& out, const CampaignOutcome& outcome) {
-  if (outcome.detail.single_runs.empty()) return;
-  write_objects(out, "single_runs", outcome.detail.single_runs, [&](const SingleRun& run) {
+  if (outcome.single_runs.empty()) return;
+  write_objects(out, "single_runs", outcome.single_runs, [&](const SingleRun& run) {
     out.field("scenario", run.name);
     out.field("status", run.conclusion.status());
     out.field("reproduce", run.command);
@@ -58,7 +58,7 @@ std::string coverage_hint_row(const ScenarioOutcome& main, const Palette& palett
 
 std::string one_size_row(const std::vector<CampaignScenario>& scenarios,
                          const CampaignOutcome& outcome, size_t main, const Palette& palette) {
-  const std::string& advice = scenarios[main].detail.size_advice;
+  const std::string& advice = scenarios[main].size_advice;
   std::set<uint64_t> sizes, with_stories;  // drawn stories have no faults, and their own cluster
   uint64_t runs = 0;
   for (size_t i = main; i < system_range(scenarios, main).end; ++i) {

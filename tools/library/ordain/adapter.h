@@ -101,9 +101,9 @@ Protocol make_protocol(const Library& library) {
   constexpr bool kIsRaft = std::derived_from<Adapter, RaftInstance>;
   const auto make = kIsRaft ? raft_protocol : library_protocol;
   Protocol protocol = make(library, [](Env& env) { return std::make_unique<Adapter>(env); });
-  protocol.detail = {.has_bundled_clients = kIsRaft,
-                     .build_with_clients = kIsRaft ? &protocol.build.target_type() : nullptr};
-  protocol.detail.begin_review();
+  protocol.registration = {.has_bundled_clients = kIsRaft,
+                           .build_with_clients = kIsRaft ? &protocol.build.target_type() : nullptr};
+  protocol.registration.begin_review();
   return protocol;
 }
 

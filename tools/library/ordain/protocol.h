@@ -214,7 +214,7 @@ Protocol make_protocol(const std::string& name, const std::string& about,
   protocol.name = name;
   protocol.about = about;
   protocol.config = settings.share();
-  protocol.detail.begin_review();
+  protocol.registration.begin_review();
   protocol.build = [name](const ClusterPlan& plan) {
     std::vector<std::unique_ptr<NodeTable>> nodes;
     detail::add_planned_nodes<Server>(plan.config_as<typename Server::Config>(), plan.servers, name,
@@ -243,9 +243,10 @@ void imply_completion_check(Protocol& protocol, bool has_liveness_hook);
 // `.fresh = true` for a refusal that is a real answer. A story's clients need not invoke any.
 template <class Client, class ConfigOf>
 void add_clients(Protocol& protocol, WorkloadEntry workload, ConfigOf config_of) {
-  const std::type_info*& with_clients = protocol.detail.build_with_clients;
+  const std::type_info*& with_clients = protocol.registration.build_with_clients;
   if (with_clients != nullptr && *with_clients == protocol.build.target_type())
-    protocol.detail.mistakes.insert("add_clients() was called twice, so both sets of clients run");
+    protocol.registration.mistakes.insert(
+        "add_clients() was called twice, so both sets of clients run");
   protocol.workloads.push_back(std::move(workload));
   protocol.build = [servers = protocol.build, name = protocol.name,
                     config_of](const ClusterPlan& plan) {
@@ -255,7 +256,7 @@ void add_clients(Protocol& protocol, WorkloadEntry workload, ConfigOf config_of)
     return nodes;
   };
   with_clients = &protocol.build.target_type();
-  protocol.detail.add_implied_checks = [](Protocol& registered) {
+  protocol.registration.add_implied_checks = [](Protocol& registered) {
     detail::imply_completion_check(registered, detail::HasOnLivenessPhase<Client>);
   };
 }
@@ -269,7 +270,7 @@ void add_completion_check(Protocol& protocol);
 template <class P>
 void add_property(Protocol& protocol) {
   detail::check_added_property<P>();
-  protocol.detail.note_own_property(P::kText.name);
+  protocol.registration.note_own_property(P::kText.name);
   const auto make = [](const ClusterPlan& plan) -> std::unique_ptr<Property> {
     if constexpr (std::is_constructible_v<P, const ClusterPlan&>) {
       return std::make_unique<P>(plan);
@@ -363,7 +364,7 @@ void declare_log(Protocol& protocol, Slots slots) {
 // Adds a coverage probe that counts the facts of type F. The texts must be string literals.
 template <class F>
 void add_probe(Protocol& protocol, const char* name, const char* about) {
-  protocol.detail.note_entry(name);
+  protocol.registration.note_entry(name);
   add_probes({{name, about, &kFactType<F>}}, protocol.properties);
 }
 
