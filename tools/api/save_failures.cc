@@ -211,7 +211,6 @@ class Saver {
     ordain::ShrinkOptions& how = plan.shrinking.emplace();
     how.time = options_.shrink_time;
     how.max_replays = options_.shrink_replays;
-    how.exact_replays = options_.exact_replays;
     how.jobs = options_.shrinks_on_threads ? options_.workers.jobs : 1;
     how.stop = [this] { return stops_shrinking(); };
     return plan;
@@ -332,8 +331,7 @@ void EarlyRepros::remove_uncited(const CampaignOutcome& outcome) const {
 }
 
 TimeLimit limit_after_runs(Duration time, const ReproOptions& options, int64_t spent_ms) {
-  const bool has_budget = options.shrink_time != kNoShrinkTimeLimit || options.exact_replays ||
-                          options.shrink_replays != ReproOptions{}.shrink_replays;
+  const bool has_budget = options.shrink_time != kNoShrinkTimeLimit || options.shrink_replays;
   return options.shrink && has_budget ? TimeLimit() : TimeLimit(time, milliseconds(spent_ms));
 }
 

@@ -32,7 +32,6 @@ ShrinkAndSave shrink_and_save(const Registry& registry, const Scenario& failing,
   }
   ordain::ShrinkOptions limits;
   limits.max_replays = options.max_replays;
-  limits.exact_replays = options.exact_replays;
   limits.max_steps = options.max_steps;
   limits.time = options.time;
   limits.jobs = options.jobs;

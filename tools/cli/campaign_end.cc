@@ -30,7 +30,6 @@ void add_end_options(CLI::App& verb, CampaignCommand& options) {
   verb.add_option(
           "--shrink-replays", options.repros.shrink_replays,
           "the same limit in replays; default: a budget of events, the same on every machine")
-      ->each([&options](const std::string&) { options.repros.exact_replays = true; })
       ->check(CLI::Range(uint64_t{1}, uint64_t{1'000'000'000}))
       ->option_text("N");
   verb.add_option("--junit", options.junit, "write JUnit XML")->option_text("FILE");

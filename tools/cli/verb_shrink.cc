@@ -89,8 +89,7 @@ std::optional<api::ShrinkAndSave> ShrinkJob::work() const {
   try {
     return api::shrink_and_save(
         registry, failing_,
-        {command.replays.value_or(ShrinkOptions{}.max_replays), limit, command.jobs, path_,
-         display.control(), command.steps, command.replays.has_value()});
+        {command.replays, limit, command.jobs, path_, display.control(), command.steps});
   } catch (const Interrupted&) {
     if (interrupted()) throw;
     return std::nullopt;
@@ -241,8 +240,8 @@ void add_shrink_verb(Parser& parser) {
   verb.add_option("--report", command.page, "write the failure's HTML page")->option_text("FILE");
   command.add_time(verb, "--time", command.time, "time limit; default: none");
   verb.add_option("--replays", command.replays,
-                  "maximum candidates to replay; default: " +
-                      std::to_string(ShrinkOptions{}.max_replays) + ", within a budget of events")
+                  "maximum candidates to replay; default: " + std::to_string(kDefaultReplays) +
+                      ", within a budget of events")
       ->option_text("N");
   verb.add_option("--steps", command.steps,
                   "maximum steps to replay; 0: do not shrink by steps; default: 1000 per replay")

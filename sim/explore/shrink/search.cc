@@ -39,7 +39,7 @@ Search::Search(Judge judge, Value start, Trial trial, const ShrinkOptions& optio
       kinds_(trial_.kinds),
       replays_(replays_so_far),
       end_(Clock::now() + std::chrono::nanoseconds(options.time.ns)),
-      pass_replays_(options.max_replays),
+      pass_replays_(options.replay_limit()),
       pass_end_(end_) {
   was_best_.insert(digest_of(best_));
   for (const char* kind : {"partition", "pause"}) kinds_.insert(kind);
@@ -49,7 +49,7 @@ void Search::begin_pass(std::string name, uint64_t share, uint64_t most) {
   pass_ = std::move(name);
   pass_over_ = false;
   restriction_ = nullptr;
-  const uint64_t left = options_.max_replays - std::min(replays_, options_.max_replays);
+  const uint64_t left = options_.replay_limit() - std::min(replays_, options_.replay_limit());
   pass_replays_ = replays_ + std::min((left + share - 1) / share, most);
   if (shares_work_) reserved_work_ = work_left_ - work_left_ / share;
   const Clock::time_point now = Clock::now();
@@ -90,7 +90,7 @@ void Search::share_work(uint64_t most) {
 }
 
 uint64_t Search::affordable_replays() const {
-  return std::min(options_.max_replays - std::min(replays_, options_.max_replays),
+  return std::min(options_.replay_limit() - std::min(replays_, options_.replay_limit()),
                   work_left_ / (trial_.work + 1));
 }
 
@@ -103,7 +103,7 @@ void Search::allow_longer_runs(bool on) {
 bool Search::exhausted() {
   cut_short_ = cut_short_ || (work_left_ == 0 && replays_ >= least_replays_);
   cut_short_ =
-      cut_short_ || replays_ >= options_.max_replays || is_stopped() || Clock::now() >= end_;
+      cut_short_ || replays_ >= options_.replay_limit() || is_stopped() || Clock::now() >= end_;
   return cut_short_;
 }
 

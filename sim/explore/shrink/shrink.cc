@@ -342,13 +342,12 @@ void minimise(const Scenario& failing, const Registry& registry, const Wanted& w
 
 void set_default_budget(shrinking::Search& search, const Value& first, const Wanted& wanted,
                         const ShrinkOptions& options) {
-  const bool has_own_budget =
-      options.exact_replays || options.max_replays != ShrinkOptions{}.max_replays;
-  if (wanted.of_programs && !has_own_budget) {
+  if (options.max_replays) return;
+  if (wanted.of_programs) {
     search.limit_work(kProgramWork,
                       kClusterReplays + (has_stalls(first) ? kReplaysForStalls : 0) +
                           (may_have_decisive_call(search) ? kReplaysForDecisiveFault : 0));
-  } else if (!has_own_budget && options.time == kNoShrinkTimeLimit) {
+  } else if (options.time == kNoShrinkTimeLimit) {
     search.share_work(kProtocolWork);
   }
 }

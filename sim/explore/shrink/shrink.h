@@ -53,12 +53,12 @@ struct ShrinkProgress {
 inline constexpr uint64_t kProgramReplays = 150;  // unused; kept for users of this header
 inline constexpr uint64_t kClusterReplays = 20;
 
+inline constexpr uint64_t kDefaultReplays = 5000;
 inline constexpr Duration kNoShrinkTimeLimit = seconds(100'000'000);
 
 struct ShrinkOptions {
-  // Of the passes. With this default they also get a budget of events (budget.h), unless
-  // `exact_replays` is set.
-  uint64_t max_replays = 5000;
+  // Of the passes. Unset: kDefaultReplays, within a budget of events (budget.h).
+  std::optional<uint64_t> max_replays{};
   // Of the wall clock. A limit replaces a protocol's budget of events, but not that of programs.
   Duration time = kNoShrinkTimeLimit;
   unsigned jobs = 1;
@@ -66,7 +66,8 @@ struct ShrinkOptions {
   std::function<void(const ShrinkProgress&)> progress;  // after each improvement
   // Steps to replay while shrinking by steps; 0 turns that off. Unset: 1000 for each replay.
   std::optional<uint64_t> max_steps{};
-  bool exact_replays = false;  // max_replays replaces the budget even with its default value
+
+  uint64_t replay_limit() const { return max_replays.value_or(kDefaultReplays); }
 };
 
 struct ShrinkOutcome {

@@ -12,7 +12,7 @@ namespace {
 
 uint64_t step_budget(const ShrinkOptions& options) {
   constexpr uint64_t kStepsPerReplay = 1000, kLargest = uint64_t{1} << 40;
-  const uint64_t usual = std::min(options.max_replays, kLargest) * kStepsPerReplay;
+  const uint64_t usual = std::min(options.replay_limit(), kLargest) * kStepsPerReplay;
   return std::min(options.max_steps.value_or(usual), kLargest);
 }
 

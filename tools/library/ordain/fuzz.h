@@ -25,9 +25,8 @@ struct ReproOptions {
   std::string folder = "ordain-failures";  // created if there is a failure
   bool shrink = true;
   Duration shrink_time = ordain::ShrinkOptions{}.time;  // default: a budget of events
-  uint64_t shrink_replays = ordain::ShrinkOptions{}.max_replays;
-  WorkerLimits workers;        // fuzz() and merge() take these from the campaign
-  bool exact_replays = false;  // `shrink_replays` replaces that budget even at its default
+  std::optional<uint64_t> shrink_replays{};             // replaces that budget
+  WorkerLimits workers;  // fuzz() and merge() take these from the campaign
   // Called for each failure once it is saved as it was found, before it is verified and shrunk.
   std::function<void(const SavedFailure&)> on_saved{};
   // Called for each failure once its repro is final. A run of that repro inside the call reuses the
@@ -107,13 +106,12 @@ FuzzOutcome merge(const Registry& registry, const std::vector<std::string>& path
                   const MergeOptions& options = {});
 
 struct ShrinkOptions {
-  uint64_t max_replays = ordain::ShrinkOptions{}.max_replays;
+  std::optional<uint64_t> max_replays{};         // replaces the budget of events
   Duration time = ordain::ShrinkOptions{}.time;  // real time; default: a budget of events
   unsigned jobs = 1;
   std::string save_as{};  // the file for the shrunk repro; empty: it is not saved
   Control control{};
   std::optional<uint64_t> max_steps{};  // to replay while shrinking by steps; 0 turns that off
-  bool exact_replays = false;           // `max_replays` replaces that budget even at its default
 };
 
 // Returns the smallest run found that has the same violation as `failing`, which is a repro or a
