@@ -22,7 +22,6 @@
 #include "sim/base/assert.h"
 #include "sim/base/strings.h"
 #include "sim/base/user_code.h"
-#include "sim/scenario/systems.h"
 
 namespace ordain {
 namespace {
@@ -34,13 +33,6 @@ size_t shipped = 0;  // of the registry's protocols, the first
 // "raft,paxos".
 constexpr bool links_family(std::string_view folder) {
   return std::string_view(ORDAIN_PROTOCOLS).find(folder) != std::string_view::npos;
-}
-
-size_t count_replaceable(const Registry& registry) {
-  const std::vector<Protocol>& all = registry.protocols();
-  return static_cast<size_t>(std::count_if(all.begin(), all.end(), [](const Protocol& protocol) {
-    return protocol.is_replaceable && bundled_system(protocol) != nullptr;
-  }));
 }
 
 // Most properties of the crash-tolerant protocols check one server's facts against another's. The
@@ -141,12 +133,10 @@ const Registry& builtin_registry() {
     if constexpr (links_family("cluster")) cluster::register_protocol(out);
     out = with_trust_declared(out);
     shipped = out.protocols().size();
-    const size_t replaceable = count_replaceable(out);
     if (further != nullptr) {
       const detail::UserCode running("the registration function");
       further(out);
     }
-    shipped -= replaceable - count_replaceable(out);
     return out;
   }();
   return registry;

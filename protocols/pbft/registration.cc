@@ -137,12 +137,12 @@ void register_protocol(Registry& registry) {
        .routine = "is_timer_running|timeouts",
        .items = {{"values", "k"}, {"log", "number "}}}};
   declare_log<Replica>(protocol, shown_log);
-  protocol.is_replaceable = true;
   add_safety_properties(protocol);
   add_fact_checks(protocol);
   kv::add_byzantine_clients(protocol, kv::FirstAttempt::leader);
   add_facts(protocol);
   add_mutants(protocol);
+  protocol.registration.is_reviewed = false;  // like the other bundled systems
   registry.add(std::move(protocol));
 }
 

@@ -294,8 +294,6 @@ struct Protocol {
   // Returns a fact's phrase if one of these mutants makes that of `tell` false; otherwise "".
   std::string (*tell_with_mutants)(const FactEvent&, const std::vector<std::string>&) = nullptr;
   std::vector<StateLayout> state_layouts{};  // for each kind of server with a large state
-  // It was bundled after users could choose its name, so Registry::add() lets theirs replace it.
-  bool is_replaceable = false;
   std::shared_ptr<const detail::RunPolicy> run_policy{};  // internal: see RunSpec::policy
   detail::Registration registration{};
   // A campaign must show that the system works: actions get responses, and all features occur.

@@ -8,7 +8,6 @@
 #include "sim/base/user_code.h"
 #include "sim/scenario/always_checked.h"
 #include "sim/scenario/protocol.h"
-#include "sim/scenario/systems.h"
 
 namespace ordain {
 namespace {
@@ -112,15 +111,15 @@ void mark_user_code(Protocol& protocol) {
 }  // namespace
 
 void Registry::add(Protocol protocol) {
+  if (find(protocol.name) != nullptr) {
+    throw InputError(
+        "the registration of " + protocol.name,
+        Problem{"", "another protocol has this name", "", "call yours my_" + protocol.name});
+  }
   if (protocol.runs_programs) protocol.strict_campaigns = false;
   if (protocol.registration.add_implied_checks != nullptr)
     protocol.registration.add_implied_checks(protocol);
   mark_user_code(protocol);
-  const std::string called = protocol_called(*this, protocol.name);
-  std::erase_if(protocols_, [&](const Protocol& known) {
-    return known.is_replaceable && known.name == called;
-  });
-  SIM_ASSERT(find(protocol.name) == nullptr);
   SIM_ASSERT(protocol.build != nullptr);
   for (const FactType* type : {protocol.leader.type, protocol.recovered,
                                protocol.blocked.begin.type, protocol.blocked.end.type}) {
@@ -129,8 +128,7 @@ void Registry::add(Protocol protocol) {
       protocol.facts.push_back(type);
     }
   }
-  if (protocol.is_replaceable || !protocol.registration.is_reviewed)
-    protocol.registration = {};  // it is bundled
+  if (!protocol.registration.is_reviewed) protocol.registration = {};  // it is bundled
   if (protocol.registration.is_reviewed) review_registration(protocol);
   protocols_.push_back(std::move(protocol));
 }

@@ -40,15 +40,8 @@ const BundledSystem* bundled_system(const std::string& protocol) {
   return nullptr;
 }
 
-const BundledSystem* bundled_system(const Protocol& protocol) {
-  const BundledSystem* system = bundled_system(protocol.name);
-  return system != nullptr && system->is_replaceable && !protocol.is_replaceable ? nullptr : system;
-}
-
 const BundledSystem* system_called(const Registry& registry, const std::string& word) {
-  const std::string name = protocol_called(registry, word);
-  const Protocol* protocol = registry.find(name);
-  return protocol != nullptr ? bundled_system(*protocol) : bundled_system(name);
+  return bundled_system(protocol_called(registry, word));
 }
 
 std::string protocol_called(const Registry& registry, const std::string& word) {
@@ -79,7 +72,7 @@ std::vector<std::string> system_names(const Registry& registry) {
 }
 
 std::string usual_name(const Protocol& protocol) {
-  const BundledSystem* system = bundled_system(protocol);
+  const BundledSystem* system = bundled_system(protocol.name);
   return system != nullptr ? listed_words(system->names).front() : protocol.name;
 }
 

@@ -19,8 +19,7 @@ struct BundledSystem {
   // Each word W declares the further swarm SWARM_W. Add new ones at the end: a numeric seed with a
   // mutant runs in the first swarm that accepts the mutant.
   const char* further_swarms = "";
-  const char* story = "";       // its first example, in the folder that is named after the protocol
-  bool is_replaceable = false;  // as in Protocol
+  const char* story = "";  // its first example, in the folder that is named after the protocol
 };
 
 inline constexpr BundledSystem kBundledSystems[] = {
@@ -48,7 +47,7 @@ inline constexpr BundledSystem kBundledSystems[] = {
      "programs stragglers idle variants", "lost_partition"},
     {"multi_paxos", "multi_paxos multipaxos", "multi_paxos/swarm", "", "multi_paxos", "",
      "all lease reconfiguration sessions idle variants workloads", "short_story"},
-    {"pbft", "pbft", "pbft/swarm", "", "byzantine", "", "views variants", "one_liar", true},
+    {"pbft", "pbft", "pbft/swarm", "", "byzantine", "", "views variants", "one_liar"},
     {"fast_paxos", "fast_paxos", "paxos/swarm_fast", "", "", "", "variants"},
     {"cas_paxos", "cas_paxos caspaxos", "paxos/swarm_cas", "", "", "", "cached variants"},
     {"paxos_commit", "paxos_commit", "paxos_commit/swarm", "explore/paxos_commit", "", "",
@@ -64,8 +63,6 @@ std::vector<std::string> declared_swarms(const BundledSystem& system);
 
 // Returns the row of a protocol, or null.
 const BundledSystem* bundled_system(const std::string& protocol);
-// These also return null for a user's protocol that has replaced the bundled one.
-const BundledSystem* bundled_system(const Protocol& protocol);
 const BundledSystem* system_called(const Registry& registry, const std::string& word);
 
 // Returns the protocol that `word` names, or "". Case is ignored, and "-" equals "_". A registered

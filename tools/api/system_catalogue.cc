@@ -125,7 +125,7 @@ std::vector<std::string> system_sections() {
 
 Value system_section(const Registry& registry, const Protocol& protocol,
                      const std::string& section) {
-  const BundledSystem* system = bundled_system(protocol);
+  const BundledSystem* system = bundled_system(protocol.name);
   Value rows = Value::array();
   if (section == "settings") {
     if (protocol.config) add_settings(rows, *protocol.config);

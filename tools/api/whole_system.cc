@@ -45,7 +45,7 @@ std::vector<std::string> single_scenarios_of(const Registry& registry,
 
 // Returns "" if nothing is missing.
 std::string missing_part(const Protocol& protocol) {
-  const BundledSystem* system = bundled_system(protocol);
+  const BundledSystem* system = bundled_system(protocol.name);
   if (system == nullptr) {
     const bool is_missing = protocol.uses_project_scenarios && project_swarms(protocol).empty();
     return is_missing ? "no folder \"scenarios\" has a swarm.json for " + protocol.name : "";

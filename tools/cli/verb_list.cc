@@ -247,7 +247,7 @@ std::string system_overview(const Protocol& protocol, const std::string& typed,
   const std::string name = shell_word(typed);
   std::string out = wrapped(palette, protocol.about.substr(0, protocol.about.find(". ")));
   out += "\nExamples:\n";
-  const BundledSystem* system = bundled_system(protocol);
+  const BundledSystem* system = bundled_system(protocol.name);
   if (system != nullptr && *system->story != '\0') {
     out += "  " + command_of("run") + shell_word(typed + "/" + system->story) + "\n";
   }

@@ -116,19 +116,11 @@ Report write_new_scenario(const Job& job, const NewCommand& options) {
   return job.report(0, {text, [&] { return write_value(json); }, no_text});
 }
 
-std::vector<std::string> taken_protocol_names() {
-  std::vector<std::string> names;
-  for (const Protocol& protocol : builtin_registry().protocols()) {
-    if (!protocol.is_replaceable) names.push_back(protocol.name);
-  }
-  return names;
-}
-
 Report create(const Job& job, const NewCommand& options) {
   if (options.story || options.has("--protocol")) return write_new_scenario(job, options);
   const std::string& folder = options.folder;
   const NewProject project = options.cluster ? write_cluster_project(folder)
-                                             : write_project(folder, taken_protocol_names());
+                                             : write_project(folder, builtin_registry().names());
   const Value json = Value::object()
                          .with("folder", Value::string(folder))
                          .with("name", Value::string(project.name))

@@ -22,7 +22,7 @@ void add_declared_facts(const Scenario& scenario, const Registry& registry,
 // A renamed copy of a bundled protocol has inherited the flag, but not the system's swarms.
 bool requires_coverage(const Protocol& protocol) {
   return protocol.strict_campaigns &&
-         (protocol.registration.is_reviewed || bundled_system(protocol) != nullptr);
+         (protocol.registration.is_reviewed || bundled_system(protocol.name) != nullptr);
 }
 
 // A failure or another objection outranks a gap, and may be the reason for it.

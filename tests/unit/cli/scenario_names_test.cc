@@ -99,22 +99,11 @@ TEST(ScenarioNames, ACustomProtocolWinsOverAnAliasAndGetsTheDefaultSwarm) {
   EXPECT_NE(scenario.tree.at_pointer("/swarm/faults/0"), nullptr);
 }
 
-// Released programs could use this name.
-TEST(ScenarioNames, ACustomProtocolReplacesPbft) {
-  for (const char* name : {"pbft", "PBFT"}) {
-    Protocol custom = *builtin_registry().find("raft");
-    custom.name = name;
-    custom.mutants.front().name = "pbft.volatile_log";
-    Registry registry = builtin_registry();
-    registry.add(custom);
-    EXPECT_EQ(registry.protocols().size(), builtin_registry().protocols().size());
-    const ScenarioRequest request{.mutants = {"volatile_log"}};
-    const Scenario scenario = api::load_request(registry, "pbft", request);
-    EXPECT_EQ(scenario.protocol, name);
-    EXPECT_EQ(scenario.group().plan.servers, 3U);
-    for (const auto& each : api::further_scenarios(registry, "pbft", request, scenario))
-      EXPECT_EQ(each.scenario.name, std::string(name) + "_actions");
-  }
+TEST(ScenarioNames, EveryBundledNameIsTaken) {
+  Registry registry = builtin_registry();
+  for (const Protocol& bundled : builtin_registry().protocols())
+    EXPECT_THROW(registry.add(bundled), InputError) << bundled.name;
+  EXPECT_EQ(registry.protocols().size(), builtin_registry().protocols().size());
 }
 
 TEST(ScenarioNames, AMistakeGetsASuggestion) {

@@ -55,7 +55,7 @@ std::vector<std::string> project_swarms(const Protocol& protocol) {
 }
 
 std::vector<std::string> single_scenarios(const Protocol& protocol, const Registry& registry) {
-  const BundledSystem* system = bundled_system(protocol);
+  const BundledSystem* system = bundled_system(protocol.name);
   std::string folder, own;
   if (system != nullptr && !bundled_folder().empty()) {
     own = *system->swarm == '\0' ? protocol.name
