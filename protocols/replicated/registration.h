@@ -7,11 +7,13 @@
 #include <vector>
 
 #include "protocols/replicated/server.h"
-#include "sim/base/quirks/protocols.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/protocol.h"
 
 namespace ordain::replicated {
+
+// Returns the plan's settings of Raft, with a node's disk as the state machine.
+raft::Config log_config(const ClusterPlan& plan);
 
 // `config_of` makes the node's configuration from the plan of the whole. Settings, facts and
 // properties are Raft's, which must be registered.
@@ -35,11 +37,7 @@ Protocol role(const Registry& registry, std::string name, std::string about,
   };
   out.build = [config_of](const ClusterPlan& plan) {
     auto config = std::make_shared<typename Server<N>::Config>();
-    config->log = plan.config_as<raft::Config>();
-    config->log.application = kv::Application(DiskImage{});
-    config->log.stored_rules = plan.rules();
-    // No client would commit the first entry.
-    if (!plan.rules().has(quirk::replicas_omit_no_op)) config->log.no_op = true;
+    config->log = log_config(plan);
     if (plan.whole) config->node = config_of(*plan.whole);
     std::vector<std::unique_ptr<NodeTable>> tables;
     add_nodes<Server<N>>(std::move(config), plan.servers, tables);

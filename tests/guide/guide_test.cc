@@ -78,6 +78,5 @@ TEST(Guide, EveryScheduleOfTwoTicketsAndACrashAgrees) {
   EXPECT_EQ(found.violations[0].violation.property, "drawn_once");
 }
 
-// Each block of code in the guide stands in one of the files, as it is.
 }  // namespace
 }  // namespace ordain

@@ -1,9 +1,9 @@
 // Scripted tests, on the bundled protocols. The guide quotes the first.
 #include <gtest/gtest.h>
+#include <ordain/bundled.h>
 #include <ordain/load.h>
 #include <ordain/script.h>
 
-#include "protocols/raft/server.h"
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
 #include "tools/explorer/session.h"

@@ -45,7 +45,9 @@ const std::map<std::string, std::vector<std::string>>& arrows() {
       {"tools/cli",
        {"tools/explorer", "tools/live", "tools/programs/grader", "tools/programs/clusters",
         "protocols"}},
-      {"tools/library", {"tools/cli", "protocols/kv", "protocols/adapter"}},
+      {"tools/library",
+       {"tools/cli", "protocols/kv", "protocols/adapter", "protocols/paxos", "protocols/raft",
+        "protocols/replicated"}},
       {"tools/wasm", {"tools/explorer", "protocols"}},
   };
   return table;

@@ -5,7 +5,7 @@
 //   script.deliver<raft::RequestVote>("n1", "n2");
 //   EXPECT_EQ(script.state<raft::Server>("n2").voted_for, script.id("n1"));
 //
-// Raft's types are in "protocols/raft/server.h", which is installed but not stable.
+// Raft's types are in bundled.h.
 //
 // The safety properties are checked after each step. A step that violates one, or is impossible,
 // throws ScriptError with the test's line, so a script works with any test framework.

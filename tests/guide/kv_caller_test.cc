@@ -1,15 +1,7 @@
 // A counter in the logs of Raft and of Multi-Paxos, and nodes of a third group that call both.
 #include <gtest/gtest.h>
-
-#include "protocols/builtin.h"
-#include "protocols/kv/caller.h"
-#include "protocols/kv/registration.h"
-#include "protocols/paxos/multi/config.h"
-#include "protocols/raft/config.h"
-#include "sim/run/run.h"
-#include "sim/scenario/add_nodes.h"
-#include "sim/scenario/properties.h"
-#include "sim/scenario/scenario.h"
+#include <ordain/api.h>
+#include <ordain/bundled.h>
 
 namespace ordain::kv {
 namespace {
@@ -99,25 +91,16 @@ Registry counters() {
   out.add(with_application<raft::Config>(*out.find("raft"), "raft_counter", Counter{}));
   out.add(
       with_application<multi_paxos::Config>(*out.find("multi_paxos"), "paxos_counter", Counter{}));
-  Protocol visitors;
-  visitors.name = "visitors";
-  visitors.config = Table<Visitor::Config>("visitors").share();
-  visitors.facts = fact_types<Counted>();
-  add_properties(
-      property_rows<int, EachCountsOnce>(), +[](const ClusterPlan&) { return 0; },
-      visitors.properties);
-  visitors.build = [](const ClusterPlan& plan) {
-    std::vector<std::unique_ptr<NodeTable>> tables;
-    add_nodes<Visitor>(Visitor::Config{}, plan.servers, tables);
-    return tables;
-  };
+  Protocol visitors = make_protocol<Visitor>("visitors", "Nodes that call both counters.");
+  add_fact<Counted>(visitors);
+  add_property<EachCountsOnce>(visitors);
   out.add(std::move(visitors));
   return out;
 }
 
 TEST(KvCaller, EachCallTakesEffectOnceAndIsAnsweredWhoeverCrashes) {
   const Registry registry = counters();
-  const Scenario scenario = load_scenario(R"({
+  const Scenario scenario = api::load_text(registry, R"({
     "name": "counting", "protocol": "visitors", "duration": "3s", "expect": {"verdict": "pass"},
     "groups": {"a": {"protocol": "raft_counter", "nodes": 3},
                "b": {"protocol": "paxos_counter", "nodes": 3},
@@ -125,11 +108,9 @@ TEST(KvCaller, EachCallTakesEffectOnceAndIsAnsweredWhoeverCrashes) {
     "network": {"delay": {"uniform": ["1ms", "20ms"]}, "loss": "10%", "duplicate": "10%"},
     "faults": [{"every": ["300ms", "900ms"], "crash": "leader of a", "for": "400ms"},
                {"every": ["300ms", "900ms"], "crash": "leader of b", "for": "400ms"},
-               {"every": ["100ms", "400ms"], "crash": "any of visitor", "for": "10ms"}]})",
-                                          "counting.json", registry);
-  const RunSpec spec = make_run_spec(scenario, registry);
+               {"every": ["100ms", "400ms"], "crash": "any of visitor", "for": "10ms"}]})");
   for (uint64_t seed = 1; seed <= 30; ++seed) {
-    const RunResult result = run(spec, seed);
+    const RunResult result = api::run(registry, scenario, {.seed = seed}).result;
     ASSERT_EQ(result.verdict, Verdict::pass)
         << "seed " << seed << ": "
         << (result.violations.empty() ? result.undecided : result.violations.front().reason);
