@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include <set>
+
 #include "tests/support/paths.h"
 
 namespace ordain::tidy {
@@ -145,6 +147,20 @@ TEST(CountsOfTheTree, EqualTheirLimits) {
       check_counts(count_places(read_cpp(test::source_dir())),
                    read_file(test::source_dir(), "tests/tidy/counts.txt"));
   EXPECT_TRUE(findings.empty()) << report(findings);
+}
+
+TEST(CountsOfTheTree, ThePublicHeadersReachNoPartOfTheEngine) {
+  // The other headers of sim/run drive a run. These describe one, or its result.
+  const std::set<std::string> descriptions{
+      "sim/run/engine_version.h", "sim/run/run_spec.h",     "sim/run/run_result.h",
+      "sim/run/measure.h",        "sim/run/export/names.h", "sim/run/export/history_format.h"};
+  const CountedPlaces places = count_places(read_cpp(test::source_dir()));
+  for (const Finding& header : places.at("reached_headers")) {
+    EXPECT_TRUE(descriptions.contains(header.path) ||
+                !starts_with_any(header.path, {"sim/world/", "sim/run/", "sim/explore/strategy/",
+                                               "sim/base/quirks"}))
+        << "a public header reaches " << header.path;
+  }
 }
 
 }  // namespace

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/explore/campaign/run_one.h"
+#include "sim/explore/campaign/campaign.h"
 #include "sim/scenario/request/request.h"
 
 namespace ordain::api {

@@ -9,11 +9,6 @@ set(headers ${CMAKE_INSTALL_INCLUDEDIR}/ordain)  # as in the source tree, below 
 install(TARGETS ordain RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 install(TARGETS ordain_archive EXPORT ordain ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR}
   INCLUDES DESTINATION ${headers})
-install(DIRECTORY tools/library/ordain sim protocols DESTINATION ${headers} FILES_MATCHING PATTERN "*.h")
-install(DIRECTORY tools/api tools/files tools/report DESTINATION ${headers}/tools
-  FILES_MATCHING PATTERN "*.h")
-install(FILES tools/cli/in_process.h tools/cli/program.h
-  DESTINATION ${headers}/tools/cli)
 
 set(config ${CMAKE_INSTALL_LIBDIR}/cmake/ordain)
 install(EXPORT ordain NAMESPACE ordain:: FILE ordain-targets.cmake DESTINATION ${config})
@@ -30,14 +25,17 @@ install(FILES tools/completion/ordain.bash RENAME ordain
 install(FILES tools/completion/_ordain DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/vendor-completions)
 install(FILES tools/completion/ordain.fish DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d)
 
-# Documents, scenarios, notices and man pages are made when installing, so building costs nothing.
+# Headers, documents, scenarios, notices and man pages are found or made when installing, so building
+# costs nothing.
 install(CODE "
   set(source [[${PROJECT_SOURCE_DIR}]])
   set(scratch [[${PROJECT_BINARY_DIR}/installed]])
   set(program [[$<TARGET_FILE:ordain>]])
+  set(headers [[${headers}]])
   set(data [[${CMAKE_INSTALL_DATADIR}/ordain]])
   set(documents [[${CMAKE_INSTALL_DOCDIR}]])
   set(manuals [[${CMAKE_INSTALL_MANDIR}/man1]])")
+install(SCRIPT tools/setup/package/headers.cmake)
 install(SCRIPT tools/setup/package/documents.cmake)
 
 if(PROJECT_IS_TOP_LEVEL AND CMAKE_SYSTEM_NAME STREQUAL Linux)

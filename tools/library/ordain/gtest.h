@@ -169,9 +169,8 @@ inline testing::AssertionResult run_seed(const std::string& scenario, uint64_t s
 // Stops at the first failing seed, and prints its shrunk counterexample.
 inline testing::AssertionResult run_seeds(const std::string& scenario, uint64_t first,
                                           uint64_t last) {
-  return run_verb("fuzz " + shell_word(scenario) +
-                  " --strategy random --until-failure --seed " + std::to_string(first) +
-                  " --runs " + std::to_string(last - first + 1));
+  return run_verb("fuzz " + shell_word(scenario) + " --strategy random --until-failure --seed " +
+                  std::to_string(first) + " --runs " + std::to_string(last - first + 1));
 }
 
 inline testing::AssertionResult run_every_schedule(const std::string& scenario) {

@@ -14,6 +14,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/core/file_changes.h"
 #include "sim/explore/cause/told_why.h"
 #include "sim/run/export/history_format.h"
 #include "sim/run/export/names.h"
