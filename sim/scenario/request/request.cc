@@ -74,7 +74,7 @@ bool predates_spare(const ScenarioRequest& request, const Value& tree) {
 FaultSelection faults_of_request(const ScenarioRequest& request) {
   if (request.fault_option == FaultOption::faults) return request.selected_faults();
   std::vector<std::string> words = request.faults;
-  std::ranges::replace(words, std::string("kill"), std::string("power-loss"));
+  std::replace(words.begin(), words.end(), std::string("kill"), std::string("power-loss"));
   FaultSelection older(words, TestSubject::protocol, {}, FaultOption::nemesis);
   if (request.is_for_token) return older;
   throw InputError("--nemesis",
