@@ -80,8 +80,7 @@ struct History {
   std::map<uint32_t, Value> errors{};        // by operation
   std::map<int64_t, std::string> servers{};  // by process: the server that gets its requests
   bool options_are_keys = false;             // a cluster file sets the checker's options
-  // Only a running test knows these.
-  size_t before_healing = 0;              // no longer set
+  // Only a running test knows this.
   std::vector<bool> is_between_faults{};  // by operation
 
   std::map<uint32_t, Value> responses{};  // by operation: the status and first bytes, if recorded

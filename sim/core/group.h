@@ -151,9 +151,4 @@ class Groups {
   Duration handler_time_ = kForever;
 };
 
-// Returns whether the nodes are those of a cluster file.
-inline bool has_real_servers(const Groups& groups) {
-  return groups.size() > 0 && !groups[0].naming.servers.empty();
-}
-
 }  // namespace ordain

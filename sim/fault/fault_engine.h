@@ -31,7 +31,6 @@ class FaultEngine {
 
   bool has(uint32_t id) const;
   const FaultRule& rule(StrikeId id) const { return rules_[place_of(id.rule)]; }
-  Trigger& trigger_of(uint32_t id) { return rules_[place_of(id)].trigger; }
   // Gives the rule the action and the crash point of `like`.
   void set_fault(uint32_t id, const FaultRule& like);
   const std::vector<FaultRule>& rules() const { return rules_; }

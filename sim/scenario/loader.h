@@ -14,7 +14,8 @@ namespace ordain {
 Scenario decode_scenario(Value tree, const std::string& source, const Registry& registry,
                          const SettingList& settings, InputSource* files);
 
-// Does what require_armed_draw() in swarm_ranges.h does.
+// Throws InputError unless the scenario or one of its draws can trigger all its mutants. `settings`
+// only give the error its place.
 void require_armed_sample(const Scenario& scenario, const Registry& registry,
                           const SettingList& settings);
 

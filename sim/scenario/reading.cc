@@ -80,11 +80,6 @@ void Reading::mistake(const At& at, std::string message, std::string suggestion)
   note(at, std::move(message), std::move(suggestion), mistakes_);
 }
 
-bool Reading::has_problem_at(std::string_view pointer) const {
-  return std::any_of(problems_.begin(), problems_.end(),
-                     [&](const Located& one) { return one.pointer == pointer; });
-}
-
 std::string Reading::suggest(std::string_view word, const std::vector<std::string>& known) const {
   return problems_.size() < kListed ? did_you_mean(word, known) : "";
 }

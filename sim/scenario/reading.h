@@ -65,7 +65,6 @@ class Reading {
   std::string suggest(std::string_view word, const std::vector<std::string>& known) const;
 
   bool clean() const { return problems_.empty(); }
-  bool has_problem_at(std::string_view pointer) const;  // among the first hundred
   size_t count() const { return problems_.size() + unlisted_; }
   // In the order of the file, the first hundred.
   std::vector<Problem> problems() const;

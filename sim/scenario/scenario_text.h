@@ -36,7 +36,7 @@ struct GroupText {
   uint32_t nodes = 0;
   Raw config, mutants, clients;
   Inputs inputs;  // the scenario's, which all groups see
-  // The swarm may draw what a mutant needs, so require_armed_draw() checks the mutants instead.
+  // The swarm may draw what a mutant needs, so require_armed_sample() checks the mutants.
   bool has_ranges = false;
   Raw events{};                        // only at the top level
   std::vector<std::string> parties{};  // the names of the groups that are its servers

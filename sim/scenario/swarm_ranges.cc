@@ -328,11 +328,6 @@ std::optional<uint64_t> drawn_nodes(const Scenario& scenario, uint64_t seed) {
   return {};
 }
 
-void require_armed_draw(const Scenario& scenario, const Registry& registry,
-                        const std::vector<std::string>& settings) {
-  require_armed_sample(scenario, registry, parse_settings(settings));
-}
-
 void require_armed_sample(const Scenario& scenario, const Registry& registry,
                           const SettingList& settings) {
   if (!has_ranges(scenario.tree) || !has_mutants(scenario)) {

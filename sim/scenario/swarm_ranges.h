@@ -42,9 +42,4 @@ std::vector<Scenario> sample_ranges(const Scenario& scenario, const Registry& re
 // be it together with some of the other ranges.
 void check_ranges(const Scenario& scenario, const Registry& registry, Reading& reading);
 
-// Throws InputError unless the scenario or one of its draws can trigger all its mutants. `settings`
-// only give the error its place.
-void require_armed_draw(const Scenario& scenario, const Registry& registry,
-                        const std::vector<std::string>& settings);
-
 }  // namespace ordain

@@ -60,15 +60,6 @@ std::string variable_option(const std::string& option, const std::string& variab
   return option + " " + shell_quoted(is_public ? variable : name);
 }
 
-std::string input_option_words(const std::vector<std::string>& inputs) {
-  std::string out;
-  for (const std::string& input : inputs) {
-    out += input.starts_with('-') ? " " + shell_quoted("--input=" + input)
-                                  : " --input " + shell_word(input);
-  }
-  return out;
-}
-
 std::string shell_word(const std::string& text) { return shell_quoted(as_path(text)); }
 
 std::string shell_quoted(const std::string& text) {

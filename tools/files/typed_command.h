@@ -18,9 +18,6 @@ std::string command_of(const std::string& verb);
 // Returns "--env NAME" or "--var NAME" for NAME=VALUE. It keeps only a public value (variables.h).
 std::string variable_option(const std::string& option, const std::string& variable);
 
-// Returns " --input NAME=PATH" for each input.
-std::string input_option_words(const std::vector<std::string>& inputs);
-
 // A word of a command line as a shell reads it back. It is never an option: a file whose name
 // begins with "-" gets "./" in front.
 std::string shell_word(const std::string& text);

@@ -56,11 +56,6 @@ Needs needs_of(const Program& program, uint32_t stage, uint32_t partition, const
   return out;
 }
 
-bool descends_from(const Program& program, uint32_t dataset, uint32_t shuffle,
-                   const Datasets& cut) {
-  return descendants_of(program, shuffle, cut)[dataset];
-}
-
 // A dataset's number is higher than those of its parents.
 std::vector<bool> descendants_of(const Program& program, uint32_t shuffle, const Datasets& cut) {
   std::vector<bool> out(program.datasets.size());

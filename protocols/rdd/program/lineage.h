@@ -51,12 +51,9 @@ Needs needs_of(const Program& program, uint32_t stage, uint32_t partition, const
 // The i-th partition of a dataset that unites others: whose it is.
 PartitionId united(const Program& program, const Dataset& dataset, uint32_t partition);
 
-// Whether a dataset depends on what `shuffle` has made. Those whose lineage is cut depend on
-// nothing.
 using Datasets = std::set<uint32_t>;
-bool descends_from(const Program& program, uint32_t dataset, uint32_t shuffle,
-                   const Datasets& cut = {});
-// The same for all datasets at once, by dataset.
+// By dataset, whether it depends on what `shuffle` has made. Those whose lineage is cut depend on
+// nothing.
 std::vector<bool> descendants_of(const Program& program, uint32_t shuffle, const Datasets& cut);
 
 // Marks `dataset` and all that it depends on. The ancestors of a marked dataset must be marked.

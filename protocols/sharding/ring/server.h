@@ -136,7 +136,6 @@ struct Server {
   void handle(const Announce& announce, NodeId from, Ctx& ctx);
   void adopt(const Membership& next, Ctx& ctx);
   void tell_ring(Ctx& ctx) const;
-  void tell_tokens(Ctx& ctx) const;
   void claim(Ctx& ctx);
   void handle(const Claim& claim, NodeId from, Ctx& ctx);
   void handle(const Handover& handover, NodeId from, Ctx& ctx);

@@ -66,9 +66,6 @@ class DependencyGraph {
   template <class Visit>
   void for_each_edge(uint32_t node, EdgeMask mask, Visit visit) const;
 
-  uint32_t next_in_session(uint32_t t) const { return next_in_session_[t]; }
-  uint64_t data_edges() const { return targets_.size(); }
-
  private:
   void index_edges(const std::vector<DataEdge>& edges);
   void index_sessions(const Transactions& transactions, const std::vector<uint8_t>& member);

@@ -131,12 +131,6 @@ std::vector<WorkResult> run_noting_answers(const RunOrder& order, WorkerLimits l
 
 }  // namespace
 
-Overrides answers_of_lost(const RunOrder& order, WorkerLimits limits) {
-  RunSummary out;
-  recover_choices(order, limits, out);
-  return out.answered;
-}
-
 void recover_choices(const RunOrder& order, const WorkerLimits& limits, RunSummary& lost,
                      const std::function<bool()>& stop) {
   const TimeLimit least(milliseconds(300));  // most runs have made all their choices by then

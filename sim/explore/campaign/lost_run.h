@@ -27,10 +27,8 @@ RunSummary lost_run(uint64_t index, uint64_t seed, const WorkResult& result);
 // Returns the undecided summary of a program's run, or of a protocol's that was advancing.
 RunSummary unfinished_run(const RunOrder& order, const WorkResult& result);
 
-// What its strategy had answered: from the run made once more, in a worker that writes down each
-// answer before it goes on, up to its end.
-Overrides answers_of_lost(const RunOrder& order, WorkerLimits limits);
-// Does the same, and also updates the settings, because a strategy may add faults during a run.
+// Sets what the run's strategy had answered, and the settings, to which a strategy may add faults.
+// It repeats the run in a worker that saves each answer before it goes on.
 void recover_choices(const RunOrder& order, const WorkerLimits& limits, RunSummary& lost,
                      const std::function<bool()>& stop = {});
 // Does the same, and returns a summary with these answers, or nothing if the run ends or is

@@ -79,7 +79,6 @@ class StepGraph {
 
   uint64_t state_count() const { return states_.size(); }
   uint64_t message_count() const { return messages_.size(); }
-  uint64_t step_count() const { return outcomes_.size(); }
 
  private:
   struct Span {

@@ -13,7 +13,6 @@ struct Explanation {
   std::vector<std::string> lines;  // each begins with a time; the last one has the violation
   std::string mermaid;
   uint64_t deliveries = 0;  // among the steps that are shown
-  uint64_t needed = 0;      // no longer computed; always 0
   NumberedSteps steps{};
 };
 

@@ -34,9 +34,6 @@ void drop_unused_operations(Search& search);  // those after the last one in `on
 void halve_duration(Search& search);          // like truncate, in fewer replays
 void isolate_one_server(Search& search);      // in place of a larger partition
 void plainer(Search& search);                 // values that are easier to read
-// The shrinker no longer runs these two. For existing callers they are the most similar pass.
-inline void late_start(Search& search) { fewer_operations(search); }
-inline void rare_seeds(Search& search) { fresh_draws(search); }
 
 struct Sampling {
   Duration longest;     // no run gets a longer duration

@@ -50,7 +50,6 @@ struct ShrinkProgress {
   StorySize best;
 };
 
-inline constexpr uint64_t kProgramReplays = 150;  // unused; kept for users of this header
 inline constexpr uint64_t kClusterReplays = 20;
 
 inline constexpr uint64_t kDefaultReplays = 5000;

@@ -5,17 +5,10 @@
 
 #include <string>
 #include <string_view>
-#include <vector>
 
 namespace ordain {
 
 // Of an object, without its own braces; cut after `limit` bytes.
 std::string brief(std::string_view json, size_t limit);
-// Of any value, with its braces.
-std::string brief_value(std::string_view json, size_t limit);
-// Returns whether the value is a display name or a summary (sim/base/json_writer.h).
-bool is_label(std::string_view json);
-// Splits an array into its elements, or an object into its keys and values in turn.
-std::vector<std::string_view> json_parts(std::string_view json);
 
 }  // namespace ordain

@@ -139,13 +139,6 @@ std::string read_result_text(const OpEvent& op) {
 
 }  // namespace
 
-std::string strike_text(uint64_t id) {
-  if (id == ~uint64_t{0}) return "all";
-  const uint64_t strike = (id & 0xFFFF'FFFF) + 1;
-  const std::string rule = std::to_string(id >> 32);
-  return strike == 1 ? rule : rule + "." + std::to_string(strike);
-}
-
 std::string side_text(const TraceEvent& partition, const Names& names) {
   std::string side;
   NodeBits{partition.b}.for_each(

@@ -22,9 +22,6 @@ std::string matchable_event_text(const TraceEvent& event, const Names& names);
 std::string payload_text(const TraceEvent& event, const Names& names, size_t limit = 160);
 std::string operation_text(const OpEvent& op);  // "put k1 = 7"
 
-// The strike of a fault rule under whose id cuts and link changes stand (both counted from 1), as
-// "1" or, when the rule struck again, "1.2"; "all" for what the world undoes at once.
-std::string strike_text(uint64_t id);
 std::string side_text(const TraceEvent& partition, const Names& names);  // "n1 n2", who is cut off
 std::string node_list(const std::vector<NodeId>& nodes, const Names& names,
                       std::string_view separator = " ");  // "n1 n2"; shortened

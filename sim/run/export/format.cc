@@ -3,7 +3,6 @@
 #include "sim/base/assert.h"
 #include "sim/base/error.h"
 #include "sim/base/text.h"
-#include "sim/run/export/history.h"
 #include "sim/run/export/mermaid.h"
 #include "sim/run/export/ndjson.h"
 #include "sim/run/export/perfetto.h"
@@ -85,11 +84,6 @@ void export_trace(TraceFormat format, const RecordedRun& run, const ExportOption
     case TraceFormat::html:
       SIM_ASSERT(false);
   }
-}
-
-void export_history(HistoryFormat format, const std::vector<OpRecord>& history, const Groups& nodes,
-                    TextSink& out) {
-  export_history(format, history, nodes, {}, out);
 }
 
 }  // namespace ordain

@@ -6,7 +6,6 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/core/operation.h"
 #include "sim/run/export/history_format.h"
 #include "sim/run/export/recorded_run.h"
 #include "sim/run/export/text_sink.h"
@@ -25,7 +24,5 @@ HistoryFormat history_format(const std::string& path);
 // Requires another format than html.
 void export_trace(TraceFormat format, const RecordedRun& run, const ExportOptions& options,
                   TextSink& out);
-void export_history(HistoryFormat format, const std::vector<OpRecord>& history, const Groups& nodes,
-                    TextSink& out);
 
 }  // namespace ordain

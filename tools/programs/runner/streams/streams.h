@@ -43,11 +43,6 @@ class Streams {
   void note_send();
   // Adds changes to the current piece. A sync at their end also ends the piece.
   void add_changes(std::vector<FileChange> changes);
-  // Adds a line of the runner's own to the log.
-  void add_log(const std::string& line) {
-    drain();
-    log_ += line;
-  }
   // Returns the size of this step's assertions.
   size_t add_assertions(const std::string& text) { return assertions_.append(text).size(); }
   // Moves this step's output to `output`.
