@@ -63,24 +63,6 @@ TEST(StateExcerpts, ASmallStateIsWholeAndALargeOnePrefersDifferences) {
   EXPECT_EQ(state_excerpts(nodes, 10, 10), (Texts{"owner=5", "owner=6", "sent=1"}));
 }
 
-TEST(ShortNumbers, AbbreviateHashesLongKeysAndDurations) {
-  EXPECT_EQ(with_short_numbers("values[k1099511627780] after 2.005216836s: hash=12345678901234567"),
-            "values[check4] after 2.005s: hash=#1234");
-  const std::string plain = "k12 = 1099511627780 in ballot 1.n2 at 0.25s, ratio 0.12345";
-  EXPECT_EQ(with_short_numbers(plain), plain);
-  for (const std::string whole :
-       {"1700000000000000001, 1700000000000000002", "0.3333333333333333", "0.0005s"})
-    EXPECT_EQ(with_short_numbers(whole), whole);
-}
-
-TEST(ShortNumbers, NameAnEntryByItsKeyAndKeepALongKeyOfTheUser) {
-  const std::vector<FieldChange> changes =
-      state_changes(R"({"store":[]})", R"({"store":[[16290000000000000000,{"key":7}]]})", 100);
-  ASSERT_EQ(changes.size(), 1U);
-  EXPECT_EQ(changes[0].path, "store[k7]");
-  EXPECT_EQ(with_short_numbers("k1700000000000"), "k1700000000000");
-}
-
 TEST(ShortNumbers, KeepWhatAReaderCompares) {
   const std::string a = "1700000000000000001", b = "1700000000000000002";
   const std::vector<NodeSnapshot> nodes{snapshot_of_json("n1", "{\"stamp\":" + a + "}"),

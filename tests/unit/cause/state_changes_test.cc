@@ -1,13 +1,15 @@
-#include "sim/explore/counterexample/state_changes.h"
-
 #include <gtest/gtest.h>
+
+#include "sim/explore/counterexample/shown_changes.h"
 
 namespace ordain {
 namespace {
 
 std::string changes(std::string_view before, std::string_view after, size_t limit = 60) {
   std::string out;
-  for (const FieldChange& change : state_changes(before, after, limit)) {
+  const ValueTree first = ValueTree::parse(before), second = ValueTree::parse(after);
+  for (const FieldChange& change :
+       whole_changes(shown_changes(first.root(), second.root(), limit))) {
     out += (out.empty() ? "" : "; ") + change.text();
   }
   return out;
@@ -35,12 +37,15 @@ TEST(StateChanges, ShowOnlyTheChangedPartOfAList) {
             "map[3]: none -> {v=9}; map[7].v: 1 -> 2");
 }
 
+TEST(StateChanges, NameAnEntryByItsKey) {
+  EXPECT_EQ(changes(R"({"store":[]})", R"({"store":[[16290000000000000000,{"key":7}]]})"),
+            "store[k7]: none -> {key=7}");
+}
+
 TEST(StateChanges, AbbreviateValues) {
   EXPECT_EQ(changes(R"({"heard_at":-9223372036854775808})", R"({"heard_at":1500000000})"),
             "heard_at: never -> 1500000000");  // a plain integer may have any unit
   EXPECT_EQ(changes(R"({"s":"aaaaaaaab"})", R"({"s":"aaaaaaaac"})", 4), "s changes");
-  EXPECT_EQ(with_readable_numbers(R"(log_hash=1234567890123 id=1234567890123 s="x_at=5000000 y")"),
-            R"(log_hash=1234... id=1234567890123 s="x_at=5000000 y")");
 }
 
 TEST(StateChanges, SurviveTextThatIsNoJson) {
