@@ -2,7 +2,6 @@
 // parsing:
 //   check_etcd_ms                the recorded etcd logs together; check_etcd_slowest_ms the slowest
 //   check_c50_ok_ms, check_c50_bad_ms, check_c10_ms   recorded key-value histories, key by key
-//   check_c10_unpartitioned_ms   the same as one object, a map
 //   check_register_20c_ms        10,000 operations of 20 clients on one CAS register of five values
 //   check_unique_1m_ms           1,000,000 operations on one register, every written value unique
 //   check_kv_1m_ms               1,000,000 operations on 1,000 keys; check_kv_1m_mb its search
@@ -180,18 +179,6 @@ void recorded(Figures& figures) {
   add(figures, "check_c50_bad_ms", recorded_kv("c50-bad.txt"), 21);
 }
 
-void unsplit(Figures& figures) {
-  const std::vector<History> histories = recorded_kv("c10-ok.txt");
-  if (histories.empty()) return;
-  const lin::Options options = options_for(histories[0]);
-  lin::SearchResult result;
-  std::vector<double> times =
-      take_turns({[&] { result = lin::search_unsplit(histories[0], options); }}, 21).front();
-  const bool found = result.verdict == lin::Verdict::Linearizable;
-  figures.add("check_c10_unpartitioned_ms", 1e3 * median(std::move(times)), "ms",
-              std::to_string(result.steps) + (found ? " steps" : " steps, NOT DECIDED"));
-}
-
 void synthetic(Figures& figures) {
   add(figures, "check_register_20c_ms", {random_register(10'000, 20, 5)}, 7);
   add(figures, "check_unique_1m_ms", {random_register(1'000'000, 20, 0)}, 3);
@@ -212,7 +199,6 @@ void thousand_keys(Figures& figures) {
 std::vector<Bench> check_lin_benches() {
   return {{"check_etcd_ms check_etcd_slowest_ms", etcd},
           {"check_c10_ms check_c50_ok_ms check_c50_bad_ms", recorded},
-          {"check_c10_unpartitioned_ms", unsplit},
           {"check_register_20c_ms check_unique_1m_ms", synthetic},
           {"check_kv_1m_ms", thousand_keys}};
 }

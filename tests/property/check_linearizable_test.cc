@@ -139,7 +139,7 @@ TEST(CheckLinearizableTest, TheSearchAgreesWithBruteForceOnMutatedHistories) {
   }
 }
 
-TEST(CheckLinearizableTest, OneSearchOverAllKeysAgreesWithOneForEach) {
+TEST(CheckLinearizableTest, SeveralKeysAgreeWithBruteForceOnEach) {
   Draws draws(4);
   for (int i = 0; i < 500; ++i) {
     const Model model = i % 2 == 0 ? Model::Register : Model::Kv;
@@ -147,7 +147,14 @@ TEST(CheckLinearizableTest, OneSearchOverAllKeysAgreesWithOneForEach) {
     testing::mutate(history, draws);
     for (Operation& op : history.operations) op.key = static_cast<int64_t>(draws.below(2));
     const lin::Options options = options_for(Model::Kv, lin::Order::Both);
-    EXPECT_EQ(lin::search_unsplit(history, options).verdict, lin::check(history, options).verdict)
+    bool holds = true;
+    for (const int64_t key : {0, 1}) {
+      History part = history;
+      std::erase_if(part.operations, [&](const Operation& op) { return op.key != Value(key); });
+      holds = holds && testing::brute_force_linearizable(part, Model::Kv, Value());
+    }
+    EXPECT_EQ(lin::check(history, options).verdict,
+              holds ? lin::Verdict::Linearizable : lin::Verdict::NotLinearizable)
         << testing::print(history);
   }
 }

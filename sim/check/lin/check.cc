@@ -6,7 +6,6 @@
 #include "sim/check/lin/collections.h"
 #include "sim/check/lin/compile.h"
 #include "sim/check/lin/greedy.h"
-#include "sim/check/lin/product.h"
 #include "sim/check/lin/register_zones.h"
 #include "sim/check/lin/witness.h"
 #include "sim/check/model/bank.h"
@@ -91,15 +90,6 @@ Verdict verdict_of(const History& history, const Options& options) {
   ObjectReport report;
   judge(history, object, options, initial_value(history, options), report);
   return report.verdict;
-}
-
-SearchResult search_unsplit(const History& history, const Options& options) {
-  std::vector<Problem> problems;
-  for (const Object& object : split(history, options.model)) {
-    const Value initial = initial_value(history, options, object.operations);
-    problems.push_back(compile(history, object, options.model, initial, options.negative_balances));
-  }
-  return search(combine(std::move(problems)), options.limits, options.order);
 }
 
 namespace {

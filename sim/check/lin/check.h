@@ -58,9 +58,6 @@ Report check(const History& history, const Options& options);
 // The verdict alone, of a history of one object.
 Verdict verdict_of(const History& history, const Options& options);
 
-// The same by one search over all objects at once, without splitting: for comparisons.
-SearchResult search_unsplit(const History& history, const Options& options);
-
 // Returns the initial state of the object that has these operations, or of a history's only object.
 // A bank's opening balances that nothing gives are estimated (model/bank.h).
 Value initial_value(const History& history, const Options& options,
