@@ -42,7 +42,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
 
 add_executable(fuzz_targets ${CMAKE_CURRENT_BINARY_DIR}/targets.cc)
 target_link_libraries(fuzz_targets PRIVATE
-  tools_clusters tools_grader tools_explorer tools_live protocols tests_outside)
+  tools_clusters tools_grader tools_explorer tools_live protocols tests_support)
 if(ORDAIN_FUZZ)
   target_compile_options(fuzz_targets PRIVATE -fsanitize=fuzzer-no-link)
   target_link_options(fuzz_targets PRIVATE -fsanitize=fuzzer)

@@ -3,8 +3,8 @@
 #include <cstdlib>
 
 #include "sim/base/error.h"
-#include "sim/check/export.h"
 #include "sim/check/import/format.h"
+#include "tests/support/history_export.h"
 
 namespace {
 

@@ -47,7 +47,7 @@ void expect_never_accused(Level level) {
       for (size_t i = 0; i < kLevels; ++i) {
         const auto weaker = static_cast<Level>(i);
         if (!implies(level, weaker)) continue;
-        ASSERT_EQ(verdict_name(result[weaker]), "holds")
+        ASSERT_EQ(result[weaker], Verdict::Holds)
             << level_name(weaker) << ", " << type_name(type) << ", seed " << seed << "\n"
             << anomalies_of(result);
       }

@@ -34,8 +34,7 @@ const std::vector<std::string> kAllowedPhrases{
 
 // The files that search a sentence for one computed text, and why.
 const std::map<std::string, std::string> kAllowedSearches{
-    {"sim/program/host.cc", "the reason quotes the output of a tested program"},
-    {"sim/scenario/reference.cc", "the text comes from the function that wrote the words"}};
+    {"sim/program/host.cc", "the reason quotes the output of a tested program"}};
 
 std::string_view name_at(std::string_view code, size_t at) {
   size_t end = at;

@@ -104,7 +104,7 @@ Judged HistoryWriter::judge(uint16_t group) {
   }
   std::string text;
   TextSink sink(text);
-  export_history_edn(own, run_.names().groups(), sink);
+  export_history(HistoryFormat::edn, own, run_.names().groups(), {}, sink);
   const check::History history = check::import_history(text, "the run", check::Format::Edn);
   if (check::isolation::holds_transactions(history)) {
     out.reason = "transactions are checked by the run's own properties";

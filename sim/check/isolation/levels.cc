@@ -109,18 +109,6 @@ bool implies(Level strong, Level weak) {
   return strength(strong) >= strength(weak) && order(strong) >= order(weak);
 }
 
-std::string_view verdict_name(Verdict verdict) {
-  switch (verdict) {
-    case Verdict::Holds:
-      return "holds";
-    case Verdict::Violated:
-      return "violated";
-    case Verdict::Unknown:
-      break;
-  }
-  return "unknown";
-}
-
 std::string_view anomaly_name(Anomaly anomaly) {
   return kAnomalyNames[static_cast<size_t>(anomaly)];
 }

@@ -34,7 +34,6 @@ std::optional<Level> level_named(std::string_view name);
 bool implies(Level strong, Level weak);
 
 enum class Verdict : uint8_t { Holds, Violated, Unknown };
-std::string_view verdict_name(Verdict verdict);  // "holds", "violated", "unknown"
 
 using LevelVerdicts = std::array<Verdict, kLevels>;
 

@@ -140,10 +140,6 @@ std::vector<std::string> settings_of_run(const RunOrder& order) {
   return GuidedRun(order).settings();
 }
 
-void note_answers(const RunOrder& order, const std::function<void(const Site&, uint64_t)>& note) {
-  GuidedRun(order).run(note, note);
-}
-
 Value make_campaign_repro(const Scenario& original, const Registry& registry,
                           const RunSummary& summary, uint64_t fingerprint,
                           const WorkerLimits& limits) {

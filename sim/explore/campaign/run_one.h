@@ -40,10 +40,6 @@ uint64_t seed_of_run(const RunOrder& order);
 // How the strategy changes the scenario before the run (RunSummary::settings).
 std::vector<std::string> settings_of_run(const RunOrder& order);
 
-// Calls `note` with each answer of the strategy that differs from what was drawn, as it is given:
-// for a run that no process survives.
-void note_answers(const RunOrder& order, const std::function<void(const Site&, uint64_t)>& note);
-
 // The scenario of a failing run: stands alone, with the seed, the answers as overrides and a
 // `repro` object, about the violation with this fingerprint or else the first. One that took its
 // process along is replayed within the same limits.

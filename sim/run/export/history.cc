@@ -124,13 +124,4 @@ void export_history(HistoryFormat format, const std::vector<OpRecord>& history, 
   out.flush();
 }
 
-void export_history_edn(const std::vector<OpRecord>& history, const Groups& nodes, TextSink& out) {
-  export_history(HistoryFormat::edn, history, nodes, {}, out);
-}
-
-void export_history_ndjson(const std::vector<OpRecord>& history, const Groups& nodes,
-                           TextSink& out) {
-  export_history(HistoryFormat::ndjson, history, nodes, {}, out);
-}
-
 }  // namespace ordain

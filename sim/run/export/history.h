@@ -15,9 +15,4 @@ namespace ordain {
 void export_history(HistoryFormat format, const std::vector<OpRecord>& history, const Groups& nodes,
                     const HistoryOptions& options, TextSink& out);
 
-// The same with the default options.
-void export_history_edn(const std::vector<OpRecord>& history, const Groups& nodes, TextSink& out);
-void export_history_ndjson(const std::vector<OpRecord>& history, const Groups& nodes,
-                           TextSink& out);
-
 }  // namespace ordain

@@ -2,9 +2,9 @@
 #include <gtest/gtest.h>
 
 #include "sim/base/error.h"
-#include "sim/check/export.h"
 #include "sim/check/import/edn.h"
 #include "sim/check/import/format.h"
+#include "tests/support/history_export.h"
 
 namespace ordain::check {
 namespace {

@@ -24,9 +24,9 @@ void expect(const Transactions& history, const std::string& anomaly, Level refut
   std::string found;
   for (const Finding& f : result.anomalies) found += f.name() + ": " + f.explanation + "\n";
   EXPECT_TRUE(names(result, anomaly)) << "wanted " << anomaly << ", found\n" << found;
-  EXPECT_EQ(verdict_name(result[refuted]), "violated") << level_name(refuted) << "\n" << found;
+  EXPECT_EQ(result[refuted], Verdict::Violated) << level_name(refuted) << "\n" << found;
   for (const Level level : allowed) {
-    EXPECT_EQ(verdict_name(result[level]), "holds") << level_name(level) << "\n" << found;
+    EXPECT_EQ(result[level], Verdict::Holds) << level_name(level) << "\n" << found;
   }
 }
 
@@ -222,19 +222,19 @@ TEST(RegisterAnomalies, NoSerialOrderIsFoundWhereSnapshotsStillHaveOne) {
 TEST(Isolation, AnIndeterminateTransactionCountsOnceSomebodySawIt) {
   const Result unseen =
       check_isolation(lists({"0 [0 -] info: a x 1, a y 1", "1 [2 3] ok: r x, r y"}));
-  EXPECT_EQ(verdict_name(unseen[Level::StrictSerializable]), "holds");
+  EXPECT_EQ(unseen[Level::StrictSerializable], Verdict::Holds);
   const Result half =
       check_isolation(lists({"0 [0 -] info: a x 1, a y 1", "1 [2 3] ok: r x 1, r y"}));
-  EXPECT_EQ(verdict_name(half[Level::SnapshotIsolation]), "violated");
+  EXPECT_EQ(half[Level::SnapshotIsolation], Verdict::Violated);
   const Result late =
       check_isolation(lists({"0 [0 -] info: a x 1", "1 [2 3] ok: r x", "2 [4 5] ok: r x 1"}));
-  EXPECT_EQ(verdict_name(late[Level::StrictSerializable]), "holds");
+  EXPECT_EQ(late[Level::StrictSerializable], Verdict::Holds);
 }
 
 TEST(Isolation, AFailedAttemptMayBeRepeatedWithTheSameValue) {
   const Result result =
       check_isolation(registers({"0 [0 1] fail: w x 1", "0 [2 3] ok: w x 1", "1 [4 5] ok: r x 1"}));
-  EXPECT_EQ(verdict_name(result[Level::StrictSerializable]), "holds");
+  EXPECT_EQ(result[Level::StrictSerializable], Verdict::Holds);
 }
 
 TEST(Isolation, AValueWrittenTwiceIsBadInput) {
@@ -273,7 +273,7 @@ TEST(Isolation, WithoutStepsTheVerdictIsUnknown) {
   const Result result = check_isolation(
       registers({"0 [0 4] ok: w x 1, w y 1", "1 [1 5] ok: w x 2, w y 2", "2 [6 7] ok: r x 1"}),
       options);
-  EXPECT_EQ(verdict_name(result[kSER]), "unknown");
+  EXPECT_EQ(result[kSER], Verdict::Unknown);
 }
 
 }  // namespace

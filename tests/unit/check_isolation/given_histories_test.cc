@@ -46,8 +46,7 @@ size_t expect_verdicts(const std::filesystem::path& list) {
     for (const auto& [name, expected] : entry.at("expected").items()) {
       const Level level = level_named(name).value();
       const Verdict wanted = expected == "ok" ? Verdict::Holds : Verdict::Violated;
-      EXPECT_EQ(verdict_name(result[level]), verdict_name(wanted)) << path << " at " << name << "\n"
-                                                                   << words(result);
+      EXPECT_EQ(result[level], wanted) << path << " at " << name << "\n" << words(result);
       ++judged;
     }
   }

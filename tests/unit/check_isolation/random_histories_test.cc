@@ -42,7 +42,7 @@ uint32_t compare(const HistoryShape& shape, uint64_t seed) {
   for (const Level level : kOrdered) {
     const bool allowed = allowed_by_brute_force(history, level);
     violated += allowed ? 0 : 1;
-    EXPECT_EQ(verdict_name(result[level]), allowed ? "holds" : "violated")
+    EXPECT_EQ(result[level], allowed ? Verdict::Holds : Verdict::Violated)
         << level_name(level) << " seed " << seed << "\n"
         << dump(history, result);
   }
@@ -97,7 +97,7 @@ TEST(RandomHistories, OfASerialStoreHoldAtEveryLevel) {
     const Transactions history = random_history(shape, seed);
     const Result result = check_isolation(history);
     for (size_t i = 0; i < kLevels; ++i) {
-      EXPECT_EQ(verdict_name(result.levels[i]), "holds")
+      EXPECT_EQ(result.levels[i], Verdict::Holds)
           << level_name(static_cast<Level>(i)) << " seed " << seed << "\n"
           << dump(history, result);
     }
@@ -120,8 +120,8 @@ TEST(RandomHistories, MutatedAreJudgedTheSameBySearchesOverFrontiersAndOverOrder
     const Result result = check_isolation(history);
     const bool allowed = session_serializable_by_frontiers(history);
     violated += allowed ? 0 : 1;
-    EXPECT_EQ(verdict_name(result[Level::StrongSessionSerializable]),
-              allowed ? "holds" : "violated")
+    EXPECT_EQ(result[Level::StrongSessionSerializable],
+              allowed ? Verdict::Holds : Verdict::Violated)
         << "seed " << seed << "\n"
         << dump(history, result);
     Options search;

@@ -4,6 +4,7 @@
 
 #include "protocols/builtin.h"
 #include "sim/explore/campaign/campaign.h"
+#include "sim/explore/campaign/guided_run.h"
 #include "sim/explore/campaign/run_one.h"
 #include "sim/explore/strategy/guided.h"
 #include "sim/explore/strategy/pct.h"
@@ -51,6 +52,10 @@ TEST(Strategies, HaveTheirNamesAndTheDefaultFirst) {
     EXPECT_EQ(names.count(name), 1u) << name;
   }
   EXPECT_EQ(find_strategy("no_such"), nullptr);
+}
+
+void note_answers(const RunOrder& order, const Guide::Note& note) {
+  GuidedRun(order).run(note, note);
 }
 
 // Whatever is answered, no message is faster or slower than its link allows.

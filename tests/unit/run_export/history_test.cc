@@ -46,14 +46,14 @@ std::vector<OpRecord> sample() {
 std::vector<std::string> edn(const std::vector<OpRecord>& history) {
   std::string text;
   TextSink sink(text);
-  export_history_edn(history, kNodes, sink);
+  export_history(HistoryFormat::edn, history, kNodes, {}, sink);
   return lines_of(text);
 }
 
 std::vector<json> ndjson(const std::vector<OpRecord>& history) {
   std::string text;
   TextSink sink(text);
-  export_history_ndjson(history, kNodes, sink);
+  export_history(HistoryFormat::ndjson, history, kNodes, {}, sink);
   std::vector<json> out;
   for (const std::string& line : lines_of(text)) out.push_back(json::parse(line));
   return out;

@@ -15,6 +15,7 @@
 #include "sim/scenario/scenario_text.h"
 #include "tests/support/paths.h"
 #include "tests/unit/scenario/demo_protocol.h"
+#include "tests/unit/scenario/reference.h"
 #include "tests/unit/scenario/schema_check.h"
 
 namespace ordain {

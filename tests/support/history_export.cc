@@ -1,4 +1,4 @@
-#include "sim/check/export.h"
+#include "tests/support/history_export.h"
 
 #include <algorithm>
 #include <vector>

@@ -1,3 +1,5 @@
+#include "tests/unit/scenario/reference.h"
+
 #include <map>
 
 #include "sim/base/strings.h"
