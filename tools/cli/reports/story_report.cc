@@ -20,14 +20,6 @@ std::string labelled_account(const StoryAccount* account, AccountOf scope, const
   return out;
 }
 
-// In an undisturbed run, a missed entry is the reason of the verdict instead.
-std::vector<StoryNote> reported_notes(const RunReport& report, StoryNote::Kind kind) {
-  if (kind == StoryNote::Kind::missed && !report.scenario.story->is_workload) return {};
-  std::vector<StoryNote> out = report.result.story_notes;
-  std::erase_if(out, [&](const StoryNote& note) { return note.kind != kind; });
-  return out;
-}
-
 }  // namespace
 
 std::string story_rows(const RunReport& report, const Palette& palette) {
@@ -72,15 +64,13 @@ void write_story(JsonWriter& out, const RunReport& report) {
   out.key("story");
   out.begin_object();
   out.field("disturbed", report.scenario.story->is_workload);
-  const auto write_notes = [&](const char* key, StoryNote::Kind kind) {
-    write_objects(out, key, reported_notes(report, kind), [&](const StoryNote& note) {
-      out.field("entry", note.entry);
-      out.field("text", note.text);
-    });
-  };
-  write_notes("excused", StoryNote::Kind::excused);
-  write_notes("skipped", StoryNote::Kind::missed);
-  write_notes("ignored_events", StoryNote::Kind::ignored_event);
+  std::vector<StoryNote> ignored = report.result.story_notes;
+  std::erase_if(ignored,
+                [](const StoryNote& note) { return note.kind != StoryNote::Kind::ignored_event; });
+  write_objects(out, "ignored_events", ignored, [&](const StoryNote& note) {
+    out.field("entry", note.entry);
+    out.field("text", note.text);
+  });
   out.end_object();
 }
 
@@ -92,18 +82,6 @@ void write_story(JsonWriter& out, const StoryEvidence& story) {
   out.field("runs_counted", story.runs);
   out.field("disturbed_runs", story.disturbed);
   out.field("runs_as_written", story.as_written);
-  out.key("expectations");
-  out.begin_array();
-  for (const auto& [index, check] : story.checks) {
-    out.begin_object();
-    out.field("entry", index);
-    out.field("text", check.label);
-    out.field("held", check.held);
-    out.field("excused", check.excused);
-    if (!check.ignored_event.empty()) out.field("ignored_event", check.ignored_event);
-    out.end_object();
-  }
-  out.end_array();
   out.end_object();
 }
 

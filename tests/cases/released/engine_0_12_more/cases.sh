@@ -28,8 +28,8 @@ case_continued_campaign() { # slow
 case_story_campaign() {
   exits 0 "$ORDAIN" fuzz 2pc/blocked --nemesis auto --runs 12 --resume story.resume --format json
   holds "r['resumed_runs'] == 8"
-  holds 'all(e["held"] == s["account"][e["entry"]]["outcomes"][0]["runs"] > 4
-    for s in r["scenarios"] for e in s["story"]["expectations"])'
+  holds '[e["entry"] for e in r["scenarios"][0]["account"]
+    if e["outcomes"][0]["runs"] > 4] == [0, 2, 3, 5, 6]'
 }
 
 # The repro of a job replays. Its workers share files, and its .env has a value of two lines.

@@ -43,7 +43,7 @@ for seed in range(int(sys.argv[1])):
     report = json.loads(subprocess.run(
         [os.environ["ORDAIN"], "run", "s.json", "--format", "json", "--history", "h.json"],
         stdout=subprocess.PIPE).stdout)
-    verdict = {0: "held", 1: "violated", 4: report["story"]["excused"] and "excused"}
+    verdict = {0: "held", 1: "violated", 4: report["account"][-1]["outcome"]}
     expected = plain_reading(json.loads(Path("h.json").read_text()), last)
     assert verdict.get(report["status"]) == expected, (expected, Path("s.json").read_text())
     seen[expected] += 1

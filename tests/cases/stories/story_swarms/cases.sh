@@ -67,7 +67,8 @@ case_tolerance() {
   story '"put": {"x": 1}' '"crash": "n1"' '"wipe": "n1"' '"restart": "n1"' '"restart": "n2"' \
     '"get": "x", "expect": 2'
   exits 0 "$ORDAIN" run s.json --format json
-  holds '[[n["entry"] for n in r["story"][k]] for k in ("skipped", "excused")] == [[2, 4], [5]]'
+  holds '[(n["entry"], n["outcome"]) for n in r["account"] if n["outcome"] != "held"] == [
+    (2, "not_exercised"), (4, "not_exercised"), (5, "excused")]'
   protocol=3pc ends 0 '"partition": {"isolate": "n2"}' '"put": {"x": 1}'
   prints 'does not declare that it tolerates'
 }
