@@ -182,7 +182,8 @@ class Trial:
         self.expect(f"results.edn of {path}", valid,
                     {{0: "true", 1: "false"}.get(status, ":unknown")})
         if not (store / "plots.txt").exists():  # Chart.js is optional
-            words = set(re.findall("|".join(WORDS.values()), (store / "plots.html").read_text()))
+            page = (store / "timeline.html").read_text()
+            words = set(re.findall("|".join(WORDS.values()), page))
             self.expect(f"the plots of {path}", words, {WORDS[status]})
         self.ordain("check", "check store")
         shutil.rmtree(store.parent)

@@ -53,7 +53,6 @@ std::string edn_result(const Conclusion& conclusion) {
   return "{" + join(edn_reason(conclusion, 400), ", ") + "}";
 }
 
-// Earlier releases had two pages, whose names remain.
 void write_run_page(TestRun& test, ResultsFolder& results) {
   if (!test.run.record) return;
   const api::RunOutcome& run = test.run;
@@ -68,9 +67,7 @@ void write_run_page(TestRun& test, ResultsFolder& results) {
     results.append("plots.txt", "No plots: " + error.problems().front().text() + "\n");
   }
   page.plots = report::plots_html(test.plots.finish("", "", run.result, run.conclusion), library);
-  const std::string text = report::run_page_html(page, run);
-  results.append("timeline.html", text);
-  if (!library.empty()) results.append("plots.html", text);
+  results.append("timeline.html", report::run_page_html(page, run));
 }
 
 std::string edn_outcomes(const maelstrom::OutcomeCounts& counts) {
