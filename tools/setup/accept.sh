@@ -5,29 +5,14 @@ acceptance_checks() {
   (cd "$root/tests/acceptance" && grep -l '/lines\.sh"$' -- *.sh | sed 's/\.sh$//')
 }
 
-# checks_named NAME: also takes the names and numbers of release 0.10.0.
+# checks_named NAME
 checks_named() {
-  local name=$1 numbered=(
-    [1]=verdicts groups commit explorer sharding mapreduce rdd live home growth packages sanitizers
-    builds runner programs search labs servers corpus
-    [22]=configurations counterexamples arm64 analysis cpython repeats
-    [30]=tutorials published thorough tokens scales [36]=reach)
-  [[ ! $name =~ ^[1-9][0-9]?$ ]] || name=${numbered[name]:-}
-  case $name in
+  case $1 in
     release) acceptance_checks ;;
     all) echo ci && acceptance_checks ;;
     ci) echo ci ;;
-    verdicts) echo protocols failures costs thorough ;;
-    groups | sharding) echo protocols costs ;;
-    commit) echo protocols ;;
-    mapreduce) echo protocols jobs costs ;;
-    rdd) echo protocols jobs ;;
-    home) echo deployment ;;
-    growth) echo costs ;;
-    search | counterexamples | tokens) echo failures ;;
-    configurations | scales | reach) echo swarms ;;
     *)
-      acceptance_checks | grep -Fx -- "$name" && return
+      acceptance_checks | grep -Fx -- "$1" && return
       say "./dev accept takes one of: $(checks_named all | xargs) release all" 2>&1 |
         fold -sw 80 >&2
       return 2
