@@ -127,13 +127,13 @@ RegisterOps register_ops(const History& history, const Object& object, const Val
 Problem register_problem(const RegisterOps& ops) {
   Problem problem;
   auto machine = std::make_unique<RegisterMachine>(0);
-  FlatMap classes;
+  NumberMap classes;
   problem.ops.reserve(ops.ops.size());
   for (const RegisterOp& op : ops.ops) {
     const uint64_t key =
         static_cast<uint64_t>(op.kind) << 62 | static_cast<uint64_t>(op.a) << 31 | op.b;
     uint32_t& cls = classes.at(key);
-    if (cls == FlatMap::kAbsent) {
+    if (cls == NumberMap::kNone) {
       cls = static_cast<uint32_t>(machine->classes().size());
       machine->classes().push_back({op.kind, op.a, op.b});
     }

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/check/lin/flat_map.h"
+#include "sim/base/number_map.h"
 #include "sim/check/lin/problem.h"
 #include "sim/check/model/spec.h"
 
@@ -90,8 +90,8 @@ class TextMachine final : public Machine {
   std::vector<Class> classes_;
   std::vector<std::string> observed_;  // sorted, distinct
   std::vector<State> states_;          // by id; id 0 is the dead state
-  FlatMap ids_;
-  FlatMap memo_;
+  NumberMap ids_;
+  NumberMap memo_;
   StateId initial_ = 0;
 };
 
@@ -124,7 +124,7 @@ class SpecMachine final : public Machine {
   std::vector<Class> classes_;
   std::vector<const Value*> values_;
   std::map<Value, StateId> ids_;
-  FlatMap memo_;
+  NumberMap memo_;
   uint64_t bytes_ = 0;
 };
 

@@ -27,7 +27,7 @@ StateId SpecMachine::intern(Value value) {
 
 StateId SpecMachine::step(StateId state, uint32_t cls) {
   const uint64_t key = static_cast<uint64_t>(state) << 32 | cls;
-  if (const uint32_t known = memo_.at(key); known != FlatMap::kAbsent) return known - 1;
+  if (const uint32_t known = memo_.at(key); known != NumberMap::kNone) return known - 1;
   const Class& c = classes_[cls];
   std::optional<Step> step = spec_->apply(*values_[state], c.call);
   StateId next = kIllegal;

@@ -28,7 +28,7 @@ Effect TextMachine::effect(uint32_t cls) const {
 
 StateId TextMachine::intern_state(uint32_t first, uint32_t length) {
   uint32_t& id = ids_.at(static_cast<uint64_t>(first) << 32 | length);
-  if (id == FlatMap::kAbsent) {
+  if (id == NumberMap::kNone) {
     id = static_cast<uint32_t>(states_.size());
     states_.push_back({first, length});
   }
@@ -80,10 +80,10 @@ StateId TextMachine::compute(StateId state, const Class& c) {
   return equals(state, c.text) ? kIllegal : state;
 }
 
-// kIllegal and FlatMap's "absent" are one number, so results are stored one up.
+// kIllegal and NumberMap::kNone are one number, so results are stored one up.
 StateId TextMachine::step(StateId state, uint32_t cls) {
   const uint64_t key = static_cast<uint64_t>(state) << 32 | cls;
-  if (const uint32_t known = memo_.at(key); known != FlatMap::kAbsent) return known - 1;
+  if (const uint32_t known = memo_.at(key); known != NumberMap::kNone) return known - 1;
   const StateId next = compute(state, classes_[cls]);
   memo_.at(key) = next + 1;
   return next;
