@@ -1,5 +1,5 @@
 // A table from texts to values, as fast as the standard library's hash tables, whose order cannot
-// leak: whoever goes through it sees the keys as they came, or sorted.
+// leak: whoever goes through it sees the keys as they came.
 //
 // Open addressing with linear probing, over numbers of entries that lie one behind the other. Keys
 // are copied, each once.
@@ -68,14 +68,6 @@ class TextTable {
 
   size_t size() const { return entries_.size(); }
   const std::vector<Entry>& in_order_of_coming() const { return entries_; }
-  std::vector<const Entry*> sorted() const {
-    std::vector<const Entry*> out;
-    out.reserve(entries_.size());
-    for (const Entry& entry : entries_) out.push_back(&entry);
-    std::sort(out.begin(), out.end(),
-              [](const Entry* a, const Entry* b) { return a->key < b->key; });
-    return out;
-  }
 
  private:
   static constexpr uint32_t kNone = ~uint32_t{0};

@@ -141,8 +141,6 @@ std::string ExploreReport::undecided() const {
   return api::why_undecided(scenario, result);
 }
 
-bool ExploreReport::expected() const { return conclusion_of(*this).passed(); }
-
 uint64_t ExploreReport::states_per_second() const {
   return result.states * 1000 / static_cast<uint64_t>(std::max<int64_t>(1, wall_ms));
 }

@@ -24,7 +24,6 @@ struct ExploreReport {
   int64_t wall_ms = 0;
 
   std::string undecided() const;  // why finding no violation proves nothing; empty: it does
-  bool expected() const;
   uint64_t states_per_second() const;
   uint64_t bytes_per_state() const;
 };

@@ -40,7 +40,6 @@ class OpenedRun {
   uint32_t nodes() const { return nodes_; }
   const Names& names() const { return names_; }
   const Narrator& narrator() const { return narrator_; }
-  FactPhrases phrases() const { return fact_phrases(scenario_, registry_); }
   const EventColumns& columns() const { return columns_; }
   Truth& truth() { return truth_; }
   const DeclaredLogs& logs() const { return logs_; }

@@ -21,13 +21,4 @@ std::vector<TraceEvent> Striker::strike(const FaultRule& fault, Time /*now*/) {
   return {};
 }
 
-void Striker::heal() {
-  for (uint32_t i = 0; i < world_.struck().size(); ++i) {
-    const StruckFault& fault = world_.struck()[i];
-    if (rules_.contains(fault.id.rule) && row_of(fault.action).blocks_links() &&
-        world_.is_in_force(i))
-      world_.end_fault(i);
-  }
-}
-
 }  // namespace ordain::live

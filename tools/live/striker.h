@@ -17,7 +17,6 @@ class Striker {
   // the world's trace, so the result is empty. Throws InputError if live mode lacks the fault.
   std::vector<TraceEvent> strike(const FaultRule& fault, Time now);
   bool exceeded_max_down() const { return exceeded_max_down_; }  // of the last fault
-  void heal();  // ends the typed partitions and holds
 
   Network links() const { return world_.network(); }
 

@@ -49,12 +49,6 @@ bool is_porcupine_kv(std::string_view text) {
 
 }  // namespace
 
-std::string_view name_of(Format format) {
-  for (const Named& named : kNames)
-    if (named.format == format) return named.name;
-  return "";
-}
-
 const std::vector<std::string>& format_names() {
   static const std::vector<std::string> names = [] {
     std::vector<std::string> all;

@@ -14,7 +14,6 @@ namespace ordain::check {
 // PlumeText holds transactions without times; the isolation checkers read it, not import_history.
 enum class Format : uint8_t { Edn, Json, Ndjson, JepsenLog, PorcupineKv, PlumeText };
 
-std::string_view name_of(Format format);
 const std::vector<std::string>& format_names();
 
 // Throws InputError for an unknown name.

@@ -55,8 +55,6 @@ class DependencyGraph {
   DependencyGraph(const Transactions& transactions, const std::vector<uint8_t>& member,
                   const std::vector<DataEdge>& edges, uint32_t hubs);
 
-  uint32_t transactions() const { return transactions_; }
-  uint32_t hubs() const { return hubs_; }
   uint32_t nodes() const { return transactions_ + hubs_ + moments_; }
   bool is_transaction(uint32_t node) const { return node < transactions_; }
   bool is_hub(uint32_t node) const { return node >= transactions_ && node < first_moment(); }

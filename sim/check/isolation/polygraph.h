@@ -72,7 +72,6 @@ class Polygraph {
   };
   enum class State : uint8_t { Open, First, Second };
 
-  bool split() const { return split_; }
   uint32_t begin_node(uint32_t t) const { return split_ ? 2 * t : t; }
   uint32_t commit_node(uint32_t t) const { return split_ ? 2 * t + 1 : t; }
   uint32_t other_node(uint32_t node) const { return node - transactions_.size() + base_; }

@@ -77,10 +77,6 @@ uint32_t StepGraph::number(NodeId from, const LocalEffects::Send& send) {
   return at->second;
 }
 
-const std::string& StepGraph::failure(uint32_t state, EventCode event) const {
-  return violation(state, event).reason;
-}
-
 const Violation& StepGraph::violation(uint32_t state, EventCode event, uint32_t outcome) const {
   const auto found = failures_.lower_bound({state, event, outcome});
   SIM_ASSERT(found != failures_.end() && found->first[0] == state && found->first[1] == event);

@@ -68,7 +68,6 @@ class StepGraph {
   uint32_t unborn(NodeId node);
   LocalEvent event_of(uint32_t state, EventCode event) const;
 
-  const std::string& failure(uint32_t state, EventCode event) const;
   // Returns the failure of this outcome, or else of the next one that has failed, which must exist.
   const Violation& violation(uint32_t state, EventCode event, uint32_t outcome = 0) const;
 

@@ -269,19 +269,4 @@ std::optional<size_t> Search::first_that(const Accepts& accepts,
   return std::nullopt;
 }
 
-std::vector<bool> Search::recurs(const std::vector<Value>& candidates) {
-  const size_t jobs = threads_for(options_);
-  const Clock::time_point latest = end_ + std::chrono::nanoseconds(options_.time.ns / 4);
-  std::vector<bool> out;
-  for (size_t next = 0; next < candidates.size();) {
-    if (is_stopped() || Clock::now() >= latest) break;
-    std::vector<const Value*> few;
-    for (; next < candidates.size() && few.size() < jobs; ++next) {
-      few.push_back(&candidates[next]);
-    }
-    for (const Trial& trial : try_all(few)) out.push_back(trial.ending == Ending::same);
-  }
-  return out;
-}
-
 }  // namespace ordain::shrinking

@@ -67,10 +67,6 @@ class Search {
   // Like attempt(), but outside the budget.
   void insist(const Value& candidate);
 
-  // Whether each ends in the target; the best stays. Replays are not counted; `stop` cuts the
-  // answers short, and so does the time, once it is over by a quarter.
-  std::vector<bool> recurs(const std::vector<Value>& candidates);
-
   // The run of the best once more, with what the options ask to be recorded.
   RunResult replay(const RunOptions& options) const { return judge_.run(best_, options); }
   Value overrides_with(const Overrides& more) const { return judge_.overrides_with(best_, more); }

@@ -9,12 +9,6 @@
 namespace ordain {
 namespace {
 
-std::vector<std::string_view> keys(const std::vector<const TextTable<int>::Entry*>& entries) {
-  std::vector<std::string_view> out;
-  for (const TextTable<int>::Entry* entry : entries) out.push_back(entry->key);
-  return out;
-}
-
 TEST(TextTable, FindsWhatItWasGiven) {
   TextTable<int> table;
   EXPECT_EQ(table.find("to"), nullptr);
@@ -26,13 +20,12 @@ TEST(TextTable, FindsWhatItWasGiven) {
   EXPECT_EQ(table.find("t"), nullptr);
 }
 
-TEST(TextTable, IsGoneThroughAsKeysCameOrSorted) {
+TEST(TextTable, IsGoneThroughAsKeysCame) {
   TextTable<int> table;
   for (const char* word : {"to", "be", "or", "not", "to", "be"}) ++table[word];
   std::vector<std::string_view> came;
   for (const TextTable<int>::Entry& entry : table.in_order_of_coming()) came.push_back(entry.key);
   EXPECT_EQ(came, (std::vector<std::string_view>{"to", "be", "or", "not"}));
-  EXPECT_EQ(keys(table.sorted()), (std::vector<std::string_view>{"be", "not", "or", "to"}));
 }
 
 TEST(TextTable, KeepsKeysOfItsOwn) {
@@ -54,12 +47,8 @@ TEST(TextTable, IsLikeAMapWhateverComes) {
     ++model[key];
   }
   ASSERT_EQ(table.size(), model.size());
-  auto next = model.begin();
-  for (const auto* entry : table.sorted()) {
-    EXPECT_EQ(entry->key, next->first);
-    EXPECT_EQ(entry->value, next->second);
-    ++next;
-  }
+  for (const auto& entry : table.in_order_of_coming())
+    EXPECT_EQ(entry.value, model.at(std::string(entry.key)));
 }
 
 }  // namespace

@@ -37,7 +37,6 @@ TEST_F(ExploreReportTest, ASearchThatSawAndJudgedAllIsComplete) {
 
 TEST_F(ExploreReportTest, OneOfWhichAPropertyCouldNotJudgeAllIsUndecided) {
   result_.undecided = "linearizable: too many orders";
-  EXPECT_FALSE(report().expected()) << "no more than a run that is undecided";
   EXPECT_TRUE(says("UNDECIDED: linearizable: too many orders")) << text();
   EXPECT_TRUE(says("not complete: every schedule was explored, but not all were checked"));
   EXPECT_TRUE(says("not reached: leader_deposed"));

@@ -193,17 +193,6 @@ TEST(ShrinkSearch, SharesItsBudgetAmongThePasses) {
   EXPECT_LT(number_at(by_events.best(), "/clients/operations", 0), 40u);
 }
 
-// Hundreds of replays for the explanation of a long story had made one second fifteen.
-TEST(ShrinkSearch, AsksNothingMoreWhenTheTimeIsOver) {
-  const Toy toy(kStory, story_fails);
-  ShrinkOptions options;
-  EXPECT_EQ(Search(toy.judge(), toy.start, toy.trial(toy.start), options).recurs({toy.start}),
-            std::vector{true});
-  options.time = Duration{};
-  EXPECT_TRUE(
-      Search(toy.judge(), toy.start, toy.trial(toy.start), options).recurs({toy.start}).empty());
-}
-
 TEST(ShrinkSearch, StopsWhenItIsTold) {
   const Toy toy(kStory, story_fails);
   ShrinkOptions options;

@@ -38,11 +38,6 @@ class Guard {
   Access access_;
 };
 
-// Returns the refusal of a request to a server that has one name and no token, or nothing.
-inline std::optional<Reply> refuse(const Request& request, const std::string& machine) {
-  return Guard({}, machine).intercept(request);
-}
-
 // Returns the names of the machine `hostname`, given the texts of /etc/hosts and /etc/resolv.conf.
 // Asks no name server, which can take many seconds without a network.
 std::vector<std::string> names_of_machine(const std::string& hostname, const std::string& hosts,

@@ -56,10 +56,6 @@ std::vector<const Causality::Write*> Causality::find_all(const std::vector<int64
   return out;
 }
 
-bool Causality::covers(int64_t one, int64_t other, uint64_t key) const {
-  return covers(find(one, key), find(other, key));
-}
-
 bool Causality::covers(const Write* later, const Write* earlier) {
   return later != nullptr && earlier != nullptr &&
          later->clock.of(earlier->writer) >= earlier->count;

@@ -19,8 +19,7 @@ class Causality {
   void restarted(NodeId client);  // it has forgotten what it had seen
 
   bool was_written(uint64_t key, int64_t value) const;
-  // Whether the one is the other or a successor of it. Without a key, values must be unique.
-  bool covers(int64_t one, int64_t other, uint64_t key = 0) const;
+  // Whether one of `some` is `other` or a successor of it. Without a key, values must be unique.
   bool any_covers(const std::vector<int64_t>& some, int64_t other, uint64_t key = 0) const;
 
   // Those acknowledged that no other acknowledged one replaces, by key.
