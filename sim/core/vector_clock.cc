@@ -8,12 +8,6 @@ namespace {
 
 bool before_node(const VectorClock::Entry& entry, NodeId node) { return entry.node < node; }
 
-// Whether every entry of `a` is at most that of `b`.
-bool at_most(const VectorClock& a, const VectorClock& b) {
-  return std::all_of(a.entries().begin(), a.entries().end(),
-                     [&](const VectorClock::Entry& e) { return e.count <= b.at(e.node); });
-}
-
 }  // namespace
 
 uint64_t VectorClock::at(NodeId node) const {
@@ -40,14 +34,6 @@ void VectorClock::merge(const VectorClock& other) {
       mine = entries_.insert(mine, theirs);
     }
   }
-}
-
-CausalOrder compare(const VectorClock& a, const VectorClock& b) {
-  const bool below = at_most(a, b);
-  const bool above = at_most(b, a);
-  if (below && above) return CausalOrder::same;
-  if (below) return CausalOrder::before;
-  return above ? CausalOrder::after : CausalOrder::concurrent;
 }
 
 bool is_message_event(EventKind kind) {

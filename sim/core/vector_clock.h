@@ -37,11 +37,6 @@ class VectorClock {
   std::vector<Entry> entries_;
 };
 
-enum class CausalOrder : uint8_t { same, before, after, concurrent };
-
-// How the event with clock `a` stands to the one with clock `b`.
-CausalOrder compare(const VectorClock& a, const VectorClock& b);
-
 // The two ends of an event's message, wherever on its way the event happened.
 struct MessageId {
   NodeId from;

@@ -2,10 +2,28 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 namespace ordain {
 namespace {
 
 constexpr NodeId kA{0}, kB{1}, kC{2};
+
+enum class CausalOrder : uint8_t { same, before, after, concurrent };
+
+// Whether every entry of `a` is at most that of `b`.
+bool at_most(const VectorClock& a, const VectorClock& b) {
+  return std::all_of(a.entries().begin(), a.entries().end(),
+                     [&](const VectorClock::Entry& e) { return e.count <= b.at(e.node); });
+}
+
+CausalOrder compare(const VectorClock& a, const VectorClock& b) {
+  const bool below = at_most(a, b);
+  const bool above = at_most(b, a);
+  if (below && above) return CausalOrder::same;
+  if (below) return CausalOrder::before;
+  return above ? CausalOrder::after : CausalOrder::concurrent;
+}
 
 // Records events with the clock each has right after it.
 class Walk {
