@@ -59,9 +59,6 @@ std::string_view needs_clients_of_two(const Config& config, const MutantSetting&
   return setting.clients == 0 ? "it takes clients" : needs_two_servers(config, setting);
 }
 
-// In the place of an enum, for a protocol whose code asks for none.
-enum class NoneAsked : uint8_t {};
-
 // How a bug is planted: by a question of the protocol's code, or without one.
 template <class E>
 struct Planting {
