@@ -15,6 +15,7 @@ namespace ordain {
 
 class WireReader;
 class WireWriter;
+struct Scenario;
 
 // An abstract state of the cluster that a run has come through (strategy/coverage.h), and how many
 // of the run's choices had been made then.
