@@ -45,7 +45,7 @@ INSTANTIATE_TEST_SUITE_P(
                 {"run", kHappy, "--verbos"},
                 {"unknown option \"--verbos\"", "did you mean \"--verbose\"?"}},
         BadLine{"mistyped_option_before_a_verb", {"--verson"}, {"did you mean \"--version\"?"}},
-        BadLine{"replay_of_a_seed", {"replay", "raft", "--seed", "7"}, {"run SCENARIO --seed"}},
+        BadLine{"replay_of_a_seed", {"replay", "raft", "--seed", "7"}, {"option only of run"}},
         BadLine{"no_scenario", {"run"}, {"SCENARIO is required", "ordain run -h"}},
         BadLine{
             "a_second_scenario", {"run", kHappy, kHappy, "--why"}, {"--why", "single scenario"}},

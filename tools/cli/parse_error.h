@@ -1,16 +1,22 @@
-// What is wrong with a command line, said as for any other bad input: what it is, what is allowed,
-// a suggestion; exit status 2.
+// What is wrong with a command line, said as for any other bad input: its place, the nearest
+// spelling and one example; exit status 2.
 #pragma once
 
 #include <CLI/CLI.hpp>
 #include <string>
 #include <vector>
 
+#include "sim/base/error.h"
+
 namespace ordain::cli {
 
-// `arguments` are those after the program's name. Valid input may follow the errors, after an empty
-// line.
-std::string explain(const CLI::App& app, const CLI::ParseError& error,
-                    const std::vector<std::string>& arguments);
+struct CommandError {
+  Problem problem;
+  std::string guide{};  // a valid command, and where to find others
+};
+
+// `arguments` are those after the program's name, and not empty.
+CommandError explain(const CLI::App& app, const CLI::ParseError& error,
+                     const std::vector<std::string>& arguments);
 
 }  // namespace ordain::cli

@@ -32,7 +32,6 @@
 #include "tools/files/program_files.h"
 #include "tools/files/read_file.h"
 #include "tools/files/typed_command.h"
-#include "tools/files/warnings.h"
 #include "tools/process/exit_guard.h"
 #include "tools/process/freed_memory.h"
 #include "tools/process/interrupt.h"
@@ -124,11 +123,8 @@ int run_command(const std::vector<std::string>& arguments, std::string_view buil
   } catch (const CLI::Success& asked) {
     return printer.print(help_report(parser.app, asked, line.words()));
   } catch (const CLI::ParseError& error) {
-    set_warning_handler([](const std::string&) {});  // of the commands that explain() tries
-    const std::string text = explain(parser.app, error, typed);
-    const size_t gap = text.find("\n\n");
-    return printer.print(
-        error_report(text.substr(0, gap), kBadInput, gap == text.npos ? "" : text.substr(gap + 2)));
+    const auto [problem, guide] = explain(parser.app, error, typed);
+    return printer.print(error_report(problem.text(), kBadInput, guide));
   }
 }
 

@@ -148,6 +148,16 @@ constexpr HelpExamples kHelpExamples[] = {
 )"},
 };
 
+std::string example_with(const HelpExamples& examples, const std::string& text) {
+  std::istringstream lines(examples.lines);
+  for (std::string line; std::getline(lines >> std::ws, line);) {
+    line = line.substr(0, line.find("  "));
+    if (line.find(text) != line.npos && line.find(examples.subcommand) != line.npos)
+      return line;
+  }
+  return "";
+}
+
 }  // namespace
 
 std::string help_examples(const std::string& subcommand) {
@@ -157,22 +167,17 @@ std::string help_examples(const std::string& subcommand) {
   return "";
 }
 
-std::string example_with(const std::string& subcommand, const std::string& text) {
-  std::istringstream lines(help_examples(subcommand));
-  for (std::string line; std::getline(lines >> std::ws, line);) {
-    line = line.substr(0, line.find("  "));
-    if (line.starts_with("ordain " + subcommand) && (line + ' ').find(text) != line.npos)
-      return line;
-  }
-  return "";
-}
-
 std::string command_guide(const std::string& subcommand, const std::string& text) {
-  const bool has_examples = !example_with(subcommand, "").empty();
-  std::string example = example_with(has_examples ? subcommand : "run", text);
-  if (example.empty()) example = example_with(has_examples ? subcommand : "run", "");
-  return "For example: `" + example + "`\n`" + command_of(has_examples ? subcommand : "") +
-         "-h` lists the " + (has_examples ? "common options." : "subcommands.");
+  const bool is_named = subcommand != "ordain" && !help_examples(subcommand).empty();
+  std::string example;
+  for (const std::string& wanted : {text, std::string()}) {
+    for (const HelpExamples& each : kHelpExamples) {
+      if (example.empty() && (!is_named || subcommand == each.subcommand))
+        example = example_with(each, wanted);
+    }
+  }
+  return "For example: `" + example + "`\n`" + command_of(is_named ? subcommand : "") +
+         "-h` lists the " + (is_named ? "common options." : "subcommands.");
 }
 
 std::string with_guide(const std::string& errors, const std::string& guide) {

@@ -10,9 +10,6 @@ namespace ordain::cli {
 // A comment follows its command after at least two blanks.
 std::string help_examples(const std::string& subcommand);
 
-// Returns the command of the subcommand's first example that contains the text, or "".
-std::string example_with(const std::string& subcommand, const std::string& text);
-
 // Returns two lines: an example of the subcommand, with the text if possible, and its help.
 std::string command_guide(const std::string& subcommand, const std::string& text = "");
 

@@ -23,68 +23,35 @@ case_misspelled_keys() { # slow
   python3 misspell.py "$ORDAIN" keys 150
 }
 
-# Another word, or a value that does not fit, gets a valid command and no guess.
-case_no_guessed_option() {
+# An unknown option gets its nearest spelling, or else the example that has its word.
+case_unknown_options() {
+  advises '"--seed"' run ping/happy --sed 1 --save-repro r.json
+  test ! -e r.json
+  advises '"--state"' run ping/happy --stat n1 --at 2
+  advises '"--seed"' test -w echo --bin /bin/false --sed 1
   only_lists 'ordain fuzz -h' fuzz ping/happy --iterations 50
   only_lists 'For example' run ping/happy --step
-  only_lists '--seed 7' run ping/happy --sed banana
-  only_lists 'ordain run -h' run ping/happy -n 3
-  only_lists 'list raft settings' run raft/put_crash_get --set hartbeat=true
-  advises word_count run mapreduce/word_count --job count
-  advises '"--seed"' run ping/happy --sed 1 --save-repr r.json
-  grep -qF '"--save-repro"' stderr
-  test ! -e r.json
-  advises '"--seed"' test -w echo --bin /bin/false --sed 1
-  advises '--set loss=5%' test -w echo --bin /bin/false --loss 5%
-  only_lists 'own options after --' test -w echo --bin /bin/false --banana
+  only_lists 'option only of test' run ping/happy -n 3
+  only_lists '--set KEY=VALUE' run hashing --tokens 8
+  only_lists '--faults crash,partition' run raft --partition n1,n2
+  only_lists '--set /network/loss=5%' test -w echo --bin /bin/false --loss 5%
+  only_lists 'own options go after --' test -w echo --bin /bin/false --banana
   test ! -e store
-  advises '--set vnodes=8' run hashing --vnodes 8
-  advises 'ordain run ping/happy --seed 7' ping/happy --seed 7
-}
-
-# A command's other errors appear at once and hide no advice. All advice works together.
-case_several_mistakes() {
-  advises '--format json' fuzz ping/happy --seeds 1-50 --json --loss 10
-  grep -q 'not a range' stderr
-  grep -q -- '--loss 10' stderr
-  advises 'not a seed' run ping/happy --at 2 --seed x --state n1 --zzz
-  test "$(grep -c ^error stderr)" = 2
-  advises '"raft"' run rafft --sed 1
-  advises '"--state"' run ping/happy --stat n1 --at 2
-  ! grep requires stderr || fail 'the advice removes this error'
-  advises '"--seed"' run ping/happy --sed 1 --seedds 1..2
-  ! grep '"--seeds"' stderr || fail 'the suggestions exclude each other'
-  advises '"--seed"' fuzz . --nodes 3 --sed 1
 }
 
 # A wish that no option meets gets the place where it can be stated.
 case_where_to_go() { # slow
-  only_lists page_rank run spark --job pagerank
-  only_lists 'ordain list hashing`' run hashing --add-node n6
   only_lists 'ordain run -h' run raft --until 2s
-  only_lists --state run ping/happy --stat banana
   only_lists rdd/word_count run spark word_count
   only_lists 'list scenarios spark' run spark/banana
   only_lists 'list mutants raft' fuzz raft --mutant banana
+  only_lists 'list raft settings' run raft/put_crash_get --set banana=true
   advises 'needs a value: KIND' run raft --faults
   advises '--compare raft,' compare 2pc 3pc
-  advises 'run SCENARIO --seed' replay raft 7
   advises '--story --protocol' new story raft
-  advises '"isolate":["n1", "n2"]' run raft --partition n1,n2
-  advises '--faults byzantine=1' run pbft --byzantine 1
-}
-
-# A trial reads no pipe, even one that the command names.
-case_trials_leave_pipes() {
-  for words in - 'mapreduce --input -' 'raft --set properties=@-'; do
-    read -ra arguments <<<"$words"
-    echo kept | {
-      "$ORDAIN" run "${arguments[@]}" --sed 1 2>stderr || true
-      cat >left
-    }
-    grep -q kept left
-    grep -qF '"--seed"' stderr
-  done
+  advises '`ordain run ping/happy`' ping/happy --seed 7
+  advises '`ordain run raft`' test raft
+  advises '"--version"' version
 }
 
 # Each trial loads the whole file, so a large file gets advice for only one key.
@@ -200,28 +167,6 @@ case_short_help() {
   done
 }
 
-# Runs a scenario with each setting that the last error shows.
-follow_settings() {
-  mapfile -t settings < <(grep -oP "^error.* --set '\K[^']*" stderr)
-  exits 0 "$ORDAIN" run "$1" "${settings[@]/#/--set=}" --duration 4s --seed 1 --timeline
-}
-
-# An option that is named after a fault shows a timed entry, which takes the time of --at.
-case_timed_fault_options() {
-  advises 'remove --at' run 3pc --partition n1,n2/n3,n4 --at 1s
-  grep -qF '"at":"1s","partition":{"groups"' stderr
-  ! grep requires stderr || fail '--state is a false lead'
-  only_lists 'a timed fault' run raft/happy_path --crash leader@2s --restart 3s
-  follow_settings raft/happy_path
-  grep -q '1.000s  n1 crashes' stdout
-  grep -q '2.000s  n1 restarts' stdout
-  advises 'remove --at' run raft/happy_path --crash n2 --at 500ms --restart n2 --at=3s
-  follow_settings raft/happy_path
-  grep -q '0.500s  n2 crashes' stdout
-  grep -q '3.000s  n2 restarts' stdout
-  advises 'requires --state' run raft --banana --at 1s
-}
-
 # A trace is not mistaken for a broken repro, and its filters say what they take.
 case_trace_advice() {
   exits 0 "$ORDAIN" run ping/happy --verbose --trace-nodes n1 --trace-window 1s..2s
@@ -299,20 +244,12 @@ case_typed_names() {
 
 # A command that misses its subcommand or option learns of the one that does its work.
 case_right_command() {
-  advises '--trace FILE.mmd' run raft --diagram
-  exits 0 "$ORDAIN" run ping/happy --trace run.mmd
+  advises 'only of shrink' run raft --diagram
   advises 'write --seeds 1..20' run raft --seed 1..20
   advises '--seeds 1..100' fuzz raft --seed 1-20
   advises 'not a seed' shrink ping/happy --seed 1..20
   ! grep -- --seeds stderr || fail 'shrink has no such option'
   advises 'ordain explore raft' check raft
-  for words in 'explain leader_completeness' lessons 'facts paxos' rf.revote; do
-    read -ra arguments <<<"$words"
-    advises 'ordain list ' "${arguments[@]}"
-    read -ra arguments < <(grep -oP 'did you mean `ordain \K[^`]*' stderr)
-    exits 0 "$ORDAIN" "${arguments[@]}"
-    grep -qF -- "${words##* }" <<<"${arguments[*]}"
-  done
   only_lists 'ordain list`' simulate raft
   only_lists 'ordain -h' --banana
 }
@@ -350,7 +287,7 @@ case_job_is_a_scenario() {
 case_special_values() {
   advises 'auto samples' run raft --faults all
   advises '--seed random' run raft --seed rand
-  advises 'count any controller' run sharding --groups 3
+  advises 'count any controller' run sharding --set groups=3
 }
 
 # A job's counters use the singular for one.

@@ -65,7 +65,7 @@ case_wrong_guesses() {
   exits 2 "$ORDAIN" replay x --junit x.xml
   grep -qw fuzz stderr
   exits 2 "$ORDAIN" report
-  grep -q 'it is an option, as in' stderr
+  grep -q -e 'For example: .* --report ' stderr
   exits 2 "$ORDAIN" list labs
   grep -q 'lab list' stderr
   exits 0 "$ORDAIN" list bugs

@@ -179,7 +179,7 @@ case_keys_by_name() {
   holds "len({p['first_digest'] for p in r['points']}) == 2"
 }
 
-# An unknown option, subcommand or key gets one form that works, in a short error.
+# An unknown key gets one form that works, in a short error.
 case_one_right_form() {
   says() {
     local form=$1
@@ -188,18 +188,6 @@ case_one_right_form() {
     tr -s ' \n' ' ' <stderr | grep -qF -- "$form" || fail "$*: $(cat stderr)"
     (($(grep ^error stderr | wc -c) < 300)) || fail "$*: $(cat stderr)"
   }
-  says '--set heartbeat=20ms' run plain.json --heartbeat 20ms
-  says '--set pre_vote=true' run --pre-vote plain.json
-  says '--nodes 7' run plain.json --servers=7
-  says '--set shards=8' fuzz sharding --shards 8
-  says 'ordain run -h' run plain.json --shards 8
-  says '--faults partition' run plain.json --partition
-  says '"crash":"reporter"' run 2pc/coordinator_crash --crash coordinator
-  says '{"isolate":"leader"}' run plain.json --partition leader
-  exits 0 "$ORDAIN" run plain.json --seed 1 --set "$(grep -o 'faults.*}' stderr)"
-  grep -q '1 partition' stdout
-  says 'run -h' run plain.json --zzz
-  says 'list mutants' mutants
   says '{"isolate": "leader"}' run plain.json \
     --set 'faults.-={"at":"1s","type":"partition","target":"leader"}'
   says '"duration"' run plain.json --set /duraton=1s
