@@ -54,7 +54,7 @@ INSTANTIATE_TEST_SUITE_P(
         BadLine{"a_large_seed",
                 {"run", kHappy, "--seed", "18446744073709551616"},
                 {"is not a seed", "64-bit"}},
-        BadLine{"an_empty_seed", {"run", kHappy, "--seed", ""}, {"--seed", "the seed is empty"}},
+        BadLine{"an_empty_seed", {"run", kHappy, "--seed", ""}, {"--seed", "is not a seed"}},
         BadLine{"a_seed_beside_seeds",
                 {"run", kHappy, "--seed", "1", "--seeds", "1..9"},
                 {"--seed", "excludes", "--seeds"}},

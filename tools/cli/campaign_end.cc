@@ -18,15 +18,14 @@ namespace ordain::cli {
 
 void CampaignCommand::settle_repros() {
   repros.shrink = !no_shrink;
-  repros.shrink_time = has("--shrink-time") ? *shrink_time : kNoShrinkTimeLimit;
+  repros.shrink_time = shrink_time.value_or(kNoShrinkTimeLimit);
 }
 
 void add_end_options(CLI::App& verb, CampaignCommand& options) {
   verb.add_option("--out", options.repros.folder, "save repros here; default: ordain-failures")
       ->option_text("FOLDER");
   verb.add_flag("--no-shrink", options.no_shrink, "save failures without shrinking them");
-  options.add_time(verb, "--shrink-time", options.shrink_time,
-                   "time limit for shrinking each failure");
+  add_time(verb, "--shrink-time", options.shrink_time, "time limit for shrinking each failure");
   verb.add_option(
           "--shrink-replays", options.repros.shrink_replays,
           "the same limit in replays; default: a budget of events, the same on every machine")

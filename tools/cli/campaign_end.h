@@ -16,12 +16,12 @@ namespace ordain::cli {
 struct CampaignCommand : Command {
   api::ReproOptions repros;
   bool no_shrink = false;
-  Typed<Duration> shrink_time;  // there is no limit by default
+  std::optional<Duration> shrink_time;  // there is no limit by default
   std::string junit;
   std::string page;           // the HTML report
   bool is_resumable = false;  // the subcommand has --resume
 
-  // Completes `repros` from the other options. Throws InputError.
+  // Completes `repros` from the other options.
   void settle_repros();
 };
 

@@ -128,7 +128,7 @@ std::string files_of_failure(const FuzzReport& report, const SavedFailure& saved
   if (!failure.first.swarm.empty() && saved.steps.empty())  // the steps say what mattered
     out += labelled(palette, "swarm", with_rounded_durations(join(failure.first.swarm, ", ")));
   // A campaign with new seeds cannot simply be run again, so its log has the whole command.
-  out += (report.command != nullptr && report.command->has_random_seed) || saved.repro.empty() ||
+  out += (report.command != nullptr && report.command->seed.is_random) || saved.repro.empty() ||
                  failure.first.token.empty()
              ? seed_line(failure, palette)
              : labelled(palette, "seed",

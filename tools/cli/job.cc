@@ -26,9 +26,7 @@ void OutputErrors::attempt(const std::function<void()>& write) {
 
 Job::Job(Command& command, Printer& to)
     : printer(to), output(command.output), program(command.program) {
-  if (!command.has_random_seed) return;
-  command.seed.value = random_seed();
-  command.seed.text = std::to_string(command.seed.value);
+  if (command.seed.is_random) command.seed.text = std::to_string(random_seed());
 }
 
 int Job::print(const Report& report) {

@@ -61,46 +61,23 @@ ScenarioOptions ScenarioOptions::repeatable(const Scenario& loaded) const {
   return piped ? ScenarioOptions{keep_piped_scenario(loaded), {}, {}} : *this;
 }
 
-namespace {
-
-InputError with_advice_on_series(const InputError& error, const CLI::App& verb,
-                                 const std::string& text) {
-  if (verb.get_option_no_throw("--seeds") == nullptr) return error;
-  Problem problem = error.problems().front();
-  try {
-    read_span("--seeds", text);
-    problem.allowed.clear();
-    problem.suggestion = "write --seeds " + text;
-  } catch (const InputError&) {
-    problem.suggestion += ", and --seeds 1..100 runs several";
-  }
-  return {error.source(), problem};
+uint64_t GivenSeed::value_or(uint64_t otherwise) const {
+  return text.empty() ? otherwise : api::read_plain_seed(text);
 }
-
-}  // namespace
 
 CLI::Option* add_seed_option(CLI::App& verb, Command& command, const std::string& otherwise) {
   const bool takes_token = verb.get_name() != "fuzz" && verb.get_name() != "live";
-  const auto read = [&command, &verb](const char*, const std::string& text) -> uint64_t {
-    command.has_random_seed = text == "random";
-    if (command.has_random_seed) return 0;
-    try {
-      return api::read_plain_seed(text);
-    } catch (const InputError& error) {
-      if (!is_seed_token(text)) throw with_advice_on_series(error, verb, text);
-      command.seed.error = error;  // only a command that needs a number refuses a token
-      return 0;
-    }
+  const auto read = [&verb](const char* name, const std::string& text) {
+    if (is_seed_token(text)) return GivenSeed{without_token_blanks(text)};
+    if (text.find("..") != text.npos && verb.get_option_no_throw("--seeds") != nullptr)
+      throw InputError(name, Problem{"", "it takes one seed", "", "write --seeds " + text});
+    if (text != "random") api::read_plain_seed(text);
+    return GivenSeed{text, text == "random"};
   };
-  return command
-      .add_typed(verb, "--seed", command.seed, read,
-                 std::string("the seed, or `random` for a new one; decimal or 0x hexadecimal") +
-                     (takes_token ? ", or a failure's seed token" : "") + "; default: " + otherwise)
-      ->transform([](const std::string& text) {
-        return is_seed_token(text) ? without_token_blanks(text) : text;
-      })
-      // An empty word, of an unset variable in a script, must not mean the default.
-      ->check(not_empty("the seed is empty; leave --seed out for the default"))
+  return add_typed(verb, "--seed", command.seed, read,
+                   std::string("the seed, or `random` for a new one; decimal or 0x hexadecimal") +
+                       (takes_token ? ", or a failure's seed token" : "") +
+                       "; default: " + otherwise)
       ->option_text("N");
 }
 

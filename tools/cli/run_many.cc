@@ -117,7 +117,7 @@ std::string seeds_json(const RunJob& job, const api::SeedsOutcome& outcome,
 Report run_many(RunJob& job) {
   const Stopwatch stopwatch;
   const Scenario& scenario = job.loaded();
-  const TimeLimit time(job.command.series.time.value_or({}));
+  const TimeLimit time(job.command.series.time.value_or(Duration{}));
   ProgressDisplay display(job.output.quiet);
   api::SeedsOptions options = job.seeds_options(display);
   uint64_t printed = 0;

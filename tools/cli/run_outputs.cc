@@ -38,8 +38,8 @@ EventKind parse_kind(const std::string& text) {
 TraceFilter parse_filter(const RunOutputOptions& options, const Groups& nodes) {
   TraceFilter out;
   if (options.window) {
-    out.first = (*options.window).first;
-    out.last = (*options.window).last;
+    out.first = options.window->first;
+    out.last = options.window->last;
   }
   for (const std::string& node : options.nodes)
     out.nodes.push_back(parse_node("--trace-nodes", node, nodes));
@@ -53,7 +53,7 @@ TextSink::Take into(OutputFile& file) {
 
 }  // namespace
 
-void add_run_output_options(CLI::App& verb, Command& command, RunOutputOptions& options) {
+void add_run_output_options(CLI::App& verb, RunOutputOptions& options) {
   verb.add_option(
           "--report", options.report,
           "write an HTML page that explains a failure, and plots latency, throughput and faults")
@@ -76,9 +76,8 @@ void add_run_output_options(CLI::App& verb, Command& command, RunOutputOptions& 
   verb.add_option_function<std::string>("--html", use_page,
                                         "write the run as one HTML file for the explorer")
       ->option_text("FILE");
-  command
-      .add_typed(verb, "--trace-window", options.window, read_span,
-                 "limit the trace to these event numbers")
+  add_typed(verb, "--trace-window", options.window, read_span,
+            "limit the trace to these event numbers")
       ->option_text("FIRST..LAST");
   verb.add_option("--trace-nodes", options.nodes, "limit the trace to these nodes: n1,c1")
       ->delimiter(',')

@@ -25,7 +25,7 @@ struct RunOutputOptions {
   std::string trace;
   std::string trace_format;
   std::string trace_option = "--trace";  // that named the trace, for messages
-  Typed<api::Seeds> window;              // of event numbers
+  std::optional<api::Seeds> window;      // of event numbers
   std::vector<std::string> nodes;        // n1, c2
   std::vector<std::string> kinds;        // send, deliver, ...
   bool clocks = false;
@@ -41,7 +41,7 @@ struct RunOutputOptions {
   }
 };
 
-void add_run_output_options(CLI::App& verb, Command& command, RunOutputOptions& options);
+void add_run_output_options(CLI::App& verb, RunOutputOptions& options);
 
 class RunOutputs {
  public:

@@ -173,7 +173,7 @@ struct ExploreCommand : Command {
   bool all = false;
   uint32_t faults = 0;
   uint64_t runs = 0;
-  Typed<Duration> time;
+  std::optional<Duration> time;
   unsigned jobs = 0;
   std::vector<const char*> model_options;
   std::vector<const char*> story_options{"--faults", "--runs", "--time", "--seed", "--jobs"};
@@ -325,8 +325,7 @@ void add_story_search_options(CLI::App& verb, ExploreCommand& options) {
                       std::to_string(StoryBudget::kUsualRuns) + ", but all those of one fault")
       ->check(CLI::Range(uint64_t{1}, uint64_t{1'000'000'000'000}))
       ->option_text("N");
-  options.add_time(verb, "--time", options.time,
-                   "story: search for this much real time, such as 90s");
+  add_time(verb, "--time", options.time, "story: search for this much real time, such as 90s");
   add_seed_option(verb, options, "")
       ->description("story: the seed of its run; default: the file's, or 1");
   add_jobs_option(verb, options.jobs);

@@ -49,8 +49,7 @@ constexpr uint64_t kDefaultProgramRuns = 100;
 
 struct FuzzCommand : CampaignCommand {
   SeriesOptions series;
-  Typed<Duration> run_time;
-  Typed<std::string> strategy;
+  std::optional<Duration> run_time;
   uint64_t memory_mb = 0;  // 0: the default
   std::string shard;
   CampaignOptions campaign;
@@ -108,20 +107,12 @@ void FuzzJob::settle_options() {
   jobs = campaign.report.empty() ? jobs_or_default(jobs, command.memory_mb) : std::max(jobs, 1U);
   campaign.workers.memory =
       command.memory_mb != 0 ? command.memory_mb << 20 : default_run_memory(jobs);
-  if (command.has("--strategy")) campaign.strategy = command.strategy.text;
   api::require_valid(campaign);
   if (!campaign.report.empty() || shard == "0/1") return;
-  if (shard.empty() && command.has_random_seed) return;  // each task gets its own seeds
+  if (shard.empty() && command.seed.is_random) return;  // each task gets its own seeds
   if (shard.empty()) return warn_if_launched_in_parallel();
   throw InputError("--shard", Problem{"", "a shard must write a report", "",
                                       "add --report FOLDER/, which `ordain merge` reads"});
-}
-
-std::string read_strategy(const char* /*option*/, const std::string& name) {
-  CampaignOptions campaign;
-  campaign.strategy = name;
-  api::require_valid(campaign);
-  return name;
 }
 
 api::FuzzOutcome FuzzJob::run() {
@@ -231,7 +222,7 @@ void FuzzJob::load_shard() {
                                          "name a folder; `merge --report` writes HTML"});
   }
   const JobShard job = shard_of_job(command.shard, command.campaign.report);
-  if (command.has_random_seed && job.shard.of > 1) {
+  if (command.seed.is_random && job.shard.of > 1) {
     throw InputError("--seed random",
                      Problem{"", "all shards need the same first seed", "",
                              "give each the same number, or leave out --shard and --report, so "
@@ -258,7 +249,7 @@ FuzzJob::FuzzJob(FuzzCommand& parsed, Printer& to) : JobOf(parsed, to) {
   catch_interrupts();
   loaded_ = api::load_campaign(registry, command.paths, command.scenario.request,
                                command.scenario.inputs, command.campaign);
-  loaded_.has_random_seed = command.has_random_seed;
+  loaded_.has_random_seed = command.seed.is_random;
   sets_own_checkpoint_ = true;  // workers do the search, which may have taken hours
   loaded_.after_search = [this] { checkpoint(); };
 }
@@ -324,10 +315,9 @@ void add_fuzz_verb(Parser& parser) {
       ->check(CLI::Range(uint64_t{1}, uint64_t{1'000'000'000'000}))
       ->option_text("N");
   add_seed_option(verb, command, "1; each further run uses the next seed");
-  add_seeds_and_time_options(verb, command, command.series);
-  command
-      .add_typed(verb, "--strategy", command.strategy, read_strategy,
-                 "a search strategy other than the default (see `ordain list strategies`)")
+  add_seeds_and_time_options(verb, command.series);
+  verb.add_option("--strategy", campaign.strategy,
+                  "a search strategy other than the default (see `ordain list strategies`)")
       ->option_text("NAME");
   add_jobs_option(verb, campaign.workers.jobs);
   verb.add_flag("--verify", campaign.verifies_all, "check the determinism of every run");
@@ -343,8 +333,8 @@ void add_fuzz_verb(Parser& parser) {
                   "FILE.html: write the result as a page; in a shard, the file or folder of its "
                   "report for `merge`")
       ->option_text("FILE");
-  command.add_time(verb, "--run-time", command.run_time,
-                   "CPU time after which a run is abandoned; default: 60s (10m for programs)");
+  add_time(verb, "--run-time", command.run_time,
+           "CPU time after which a run is abandoned; default: 60s (10m for programs)");
   verb.add_option("--run-memory", command.memory_mb,
                   "memory limit for a run; default: 2048, or less in a smaller cgroup")
       ->check(CLI::Range(uint64_t{64}, uint64_t{1} << 20))

@@ -489,7 +489,7 @@ void add_replay_verb(Parser& parser) {
           "--expect-pass", command.expect_pass,
           "check a fix: the saved schedule must pass, and so must a new search for the failure")
       ->excludes("--lenient", "--strict", "--state");
-  add_run_output_options(verb, command, command.told.files);
+  add_run_output_options(verb, command.told.files);
   add_output_options(verb, command.output);
 }
 

@@ -42,7 +42,7 @@ void require_fixed_seeds(const RunCommand& command) {
 
 // The command line's, else the scenario's, else a new one each time: it is printed with every run.
 uint64_t first_seed(const RunCommand& command, const Scenario& loaded) {
-  if (command.seed) return *command.seed;
+  if (command.has("--seed")) return command.seed.value_or(0);
   if (loaded.tree.find("seed") != nullptr) return loaded.seed;
   const uint64_t fresh = random_seed();
   return command.scenario.request.faults.empty() || !is_undisturbed_seed(fresh) ? fresh : fresh + 1;
@@ -189,7 +189,7 @@ void add_run_verb(Parser& parser) {
   add_fault_options(verb, command.scenario.request);
   add_seed_option(verb, command, "the scenario's, or a new one");
   add_runs_option(verb, command.series);
-  add_seeds_and_time_options(verb, command, command.series);
+  add_seeds_and_time_options(verb, command.series);
   verb.add_flag("--until-failure", command.until_failure, "stop at the first seed that fails");
   add_jobs_option(verb, command.jobs);
   verb.add_flag("--verify", command.verify,
@@ -213,7 +213,7 @@ void add_run_verb(Parser& parser) {
       ->check(CLI::Range(uint64_t{1}, uint64_t{3'600'000}));
   add_program_options(verb, command.program);
   add_state_options(verb, command.state);
-  add_run_output_options(verb, command, command.told.files);
+  add_run_output_options(verb, command.told.files);
   verb.add_option("--junit", command.junit, "write JUnit XML")
       ->option_text("FILE")
       ->excludes("--state");

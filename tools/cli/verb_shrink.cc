@@ -42,7 +42,7 @@ so far is saved).)";
 struct ShrinkCommand : Command {
   std::string file;
   std::string page;
-  Typed<Duration> time;
+  std::optional<Duration> time;
   std::optional<uint64_t> replays;
   std::optional<uint64_t> steps;
   unsigned jobs = 1;
@@ -69,9 +69,9 @@ class ShrinkJob : public JobOf<ShrinkCommand> {
 
 ShrinkJob::ShrinkJob(ShrinkCommand& parsed, Printer& to) : JobOf(parsed, to) {
   starts_from_failure_ = true;
-  bind({command.seed ? "" : command.scenario.path});
+  bind({command.has("--seed") ? "" : command.scenario.path});
   failing_ = load(command.scenario, command.seed.text);
-  if (command.seed) {
+  if (command.has("--seed")) {
     catch_interrupts();
     failing_ = api::with_seed(registry, failing_, command.seed.text, {interrupted});
   }
@@ -82,7 +82,7 @@ ShrinkJob::ShrinkJob(ShrinkCommand& parsed, Printer& to) : JobOf(parsed, to) {
 
 std::optional<api::ShrinkAndSave> ShrinkJob::work() const {
   ProgressDisplay display(output.quiet);
-  const Duration limit = command.has("--time") ? *command.time : kNoShrinkTimeLimit;
+  const Duration limit = command.time.value_or(kNoShrinkTimeLimit);
   // The search may add a quarter of its time for its last steps.
   const TimeLimit whole(command.time ? std::min(limit, kNoShrinkTimeLimit) * 5 / 4 : Duration{});
   const RunDeadline deadline(whole.left_for(TimeLimit::Work::any));
@@ -238,7 +238,7 @@ void add_shrink_verb(Parser& parser) {
   verb.add_option("--out", command.file, "save the shrunk repro here; default: NAME.shrunk.json")
       ->option_text("FILE");
   verb.add_option("--report", command.page, "write the failure's HTML page")->option_text("FILE");
-  command.add_time(verb, "--time", command.time, "time limit; default: none");
+  add_time(verb, "--time", command.time, "time limit; default: none");
   verb.add_option("--replays", command.replays,
                   "maximum candidates to replay; default: " + std::to_string(kDefaultReplays) +
                       ", within a budget of events")

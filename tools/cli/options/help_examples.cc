@@ -152,8 +152,7 @@ std::string example_with(const HelpExamples& examples, const std::string& text) 
   std::istringstream lines(examples.lines);
   for (std::string line; std::getline(lines >> std::ws, line);) {
     line = line.substr(0, line.find("  "));
-    if (line.find(text) != line.npos && line.find(examples.subcommand) != line.npos)
-      return line;
+    if (line.find(text) != line.npos && line.find(examples.subcommand) != line.npos) return line;
   }
   return "";
 }

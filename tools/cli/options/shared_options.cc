@@ -86,21 +86,20 @@ CLI::Option* add_runs_option(CLI::App& verb, SeriesOptions& series) {
       ->option_text("N");
 }
 
-void add_seeds_and_time_options(CLI::App& verb, Command& command, SeriesOptions& series) {
-  command.add_typed(verb, "--seeds", series.seeds, read_span, "run every seed from A to B")
+void add_seeds_and_time_options(CLI::App& verb, SeriesOptions& series) {
+  add_typed(verb, "--seeds", series.seeds, read_span, "run every seed from A to B")
       ->option_text("A..B")
       ->excludes("--seed", "--runs");
-  command.add_time(verb, "--time", series.time,
-                   "run seeds for this much real time, such as 90s or 10m");
+  add_time(verb, "--time", series.time, "run seeds for this much real time, such as 90s or 10m");
 }
 
-void SeriesOptions::apply_seed_range(Typed<uint64_t>& seed) {
+void SeriesOptions::apply_seed_range(GivenSeed& seed) {
   if (!seeds) return;
   const auto [first, last] = *seeds;
   if (last - first >= 1'000'000'000'000) {
     throw InputError("--seeds", Problem{"", "the range has too many seeds", "at most 1e12", ""});
   }
-  seed = {std::to_string(first), first};
+  seed.text = std::to_string(first);
   runs = last - first + 1;
 }
 

@@ -39,16 +39,16 @@ void add_why_option(CLI::App& verb, bool& why);
 // --runs, --seeds and --time, which choose a series of runs with --seed.
 struct SeriesOptions {
   uint64_t runs = 0;
-  Typed<api::Seeds> seeds;
-  Typed<Duration> time;
+  std::optional<api::Seeds> seeds;
+  std::optional<Duration> time;
 
   // Rewrites --seeds, if it is given, as --seed and --runs. Throws InputError.
-  void apply_seed_range(Typed<uint64_t>& seed);
+  void apply_seed_range(GivenSeed& seed);
 };
 
 CLI::Option* add_runs_option(CLI::App& verb, SeriesOptions& series);
 // --seeds excludes the subcommand's --seed and --runs.
-void add_seeds_and_time_options(CLI::App& verb, Command& command, SeriesOptions& series);
+void add_seeds_and_time_options(CLI::App& verb, SeriesOptions& series);
 
 // For a pass with --mutant: the scenario's mutants were not detected. The default `remedy` is to
 // fuzz.

@@ -29,7 +29,7 @@ struct GradeCommand : Command {
   std::string lab;
   grader::GradeOptions grading;
   uint32_t budget_factor = 1;
-  Typed<Duration> time_limit;
+  std::optional<Duration> time_limit;
   std::string class_folder, gradebook, gradebook_column;
 };
 
@@ -70,10 +70,8 @@ void add_grade_options(CLI::App& verb, GradeCommand& arguments) {
       ->check(CLI::Range(1U, grader::kLargestBudgetFactor))
       ->option_text("N");
   add("--user", grading.user, "NAME", "as root, run the program as this user; default: nobody");
-  arguments
-      .add_time(
-          verb, "--time-limit", arguments.time_limit,
-          "the real time for a submission (with --class: 30m); the remaining tests are not graded")
+  add_time(verb, "--time-limit", arguments.time_limit,
+           "the real time for a submission (with --class: 30m); the remaining tests are not graded")
       ->check(not_empty("the value is empty"))
       ->option_text("DURATION");
   add("--build-log", grading.build_log, "FILE",

@@ -23,7 +23,7 @@ struct LabCommand : Command {
   std::string language;
   std::string out;
   std::string secret_file;
-  Typed<Duration> time_limit;
+  std::optional<Duration> time_limit;
   uint32_t budget_factor = 1;
 };
 
@@ -138,9 +138,8 @@ void add_lab_verb(Parser& parser) {
       ->option_text("PATH");
   verb.add_option("--secret-file", command.secret_file, "package: the course secret")
       ->option_text("FILE");
-  command
-      .add_time(verb, "--time-limit", command.time_limit,
-                "package: when grading stops; keep it below Gradescope's timeout; default: 9m")
+  add_time(verb, "--time-limit", command.time_limit,
+           "package: when grading stops; keep it below Gradescope's timeout; default: 9m")
       ->option_text("DURATION");
   verb.add_option("--budget-factor", command.budget_factor,
                   "package: as for `grade`; multiplies the default time limit too, up to 39m")

@@ -256,7 +256,7 @@ void add_live_verb(Parser& parser) {
                   "stream events to this file, one JSON object per line")
       ->option_text("FILE");
   verb.add_option("--as", command.as)->group("");  // a node's own process
-  add_run_output_options(verb, command, command.files);
+  add_run_output_options(verb, command.files);
   verb.get_option("--save-repro")
       ->description("writes nothing: a live run has no repro; use --record");
   refuse_program_option(verb, kWhyProgramsAreNotLive);

@@ -246,7 +246,6 @@ case_typed_names() {
 case_right_command() {
   advises 'only of shrink' run raft --diagram
   advises 'write --seeds 1..20' run raft --seed 1..20
-  advises '--seeds 1..100' fuzz raft --seed 1-20
   advises 'not a seed' shrink ping/happy --seed 1..20
   ! grep -- --seeds stderr || fail 'shrink has no such option'
   advises 'ordain explore raft' check raft

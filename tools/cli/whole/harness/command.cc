@@ -92,7 +92,7 @@ void add_maelstrom_options(CLI::App& verb, programs::TestFlags& flags) {
 void add_repetition_options(CLI::App& verb, TestCommand& options) {
   add_seed_option(verb, options, "1");
   CLI::Option* runs = add_runs_option(verb, options.series);
-  add_seeds_and_time_options(verb, options, options.series);
+  add_seeds_and_time_options(verb, options.series);
   verb.add_flag("--until-failure", options.until_failure, "stop --runs at the first failure");
   verb.add_option("--test-count", options.test_count, "the same as --runs N --until-failure")
       ->check(CLI::Range(uint64_t{1}, uint64_t{1'000'000'000}))
@@ -103,8 +103,8 @@ void add_repetition_options(CLI::App& verb, TestCommand& options) {
                   "the simulator's memory limit for each of --runs; default: 2048")
       ->check(CLI::Range(uint64_t{64}, uint64_t{1} << 20))
       ->option_text("MB");
-  options.add_time(verb, "--run-time", options.run_time,
-                   "the simulator's CPU time for each of --runs; at least 10m");
+  add_time(verb, "--run-time", options.run_time,
+           "the simulator's CPU time for each of --runs; at least 10m");
   verb.add_flag("--verify", options.verify, "check determinism even if the run passes");
 }
 
@@ -119,7 +119,7 @@ void add_result_options(CLI::App& verb, TestCommand& options) {
   verb.add_option("--save-scenario", options.saved_scenario,
                   "write the test as a scenario, for `run` and `fuzz`")
       ->option_text("FILE");
-  add_run_output_options(verb, options, options.files);
+  add_run_output_options(verb, options.files);
   verb.remove_option(verb.get_option("--output"));
   options.repros.folder.clear();
   add_end_options(verb, options);
@@ -186,7 +186,6 @@ void settle_test_flags(TestCommand& options, Printer& printer) {
         "", Problem{"", "--bin, --cluster or a command is required", "", kHowToNameTestedProgram});
   }
   options.series.apply_seed_range(options.seed);
-  if (options.series.time) options.series.time.require_valid();  // before any program starts
   if (options.program.bin.empty()) {
     settle_flags_without_bin(options);
   } else if (options.has("--faults-from")) {

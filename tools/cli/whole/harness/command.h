@@ -33,7 +33,7 @@ struct TestCommand : CampaignCommand {
   std::string saved_scenario;
   RunOutputOptions files;
   uint64_t run_memory_mb = WorkerLimits{}.memory >> 20;
-  Typed<Duration> run_time;
+  std::optional<Duration> run_time;
   std::vector<std::string> scenario_flags;  // the options of kTestFlagsGroup, as in --help
 
   // If not, there is one run, which is reported as by `run`.

@@ -71,7 +71,7 @@ Report TestJob::report_missing(const std::vector<std::string>& variables) {
                                 : "set " + them + R"( in the file .env, or in the job's "env")")});
   CommandLine next = scenario_command();
   if (command.series.runs > 0) next = next.with("--runs", std::to_string(command.series.runs));
-  if (command.series.time) next = next.with("--time", command.series.time.text);
+  if (command.series.time) next = next.with("--time", command.given.at("--time").back());
   for (const std::string& name : variables) next = next.with("--env", name);
   const std::string json = report_line([&](JsonWriter& out) {
     conclusion.write_members(out);

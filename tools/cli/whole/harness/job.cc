@@ -52,17 +52,18 @@ programs::TestPlan bind_test(JobOf<TestCommand>& job) {
     const SeedToken token = read_seed_token(command.seed.text);
     out.seed = token.seed;
     out.flags.rules = token.rules;
-  } else if (command.seed) {
-    out.seed = *command.seed;
+  } else if (!command.seed.text.empty()) {
+    out.seed = command.seed.value_or(0);
   }
   return out;
 }
 
-Duration run_time_of_test(const Typed<Duration>& given) {
+Duration run_time_of_test(const std::optional<Duration>& given) {
   const Duration time = given.value_or(programs::kProgramRunTime);
   if (programs::kProgramRunTime <= time && time <= kMaxDuration * 24) return time;
-  throw InputError("--run-time", Problem{"", given.text + " is not allowed", "10m to 24h",
-                                         "to set the length of a run, use --time-limit"});
+  throw InputError("--run-time",
+                   Problem{"", format_duration(time) + " is not allowed", "10m to 24h",
+                           "to set the length of a run, use --time-limit"});
 }
 
 // The default folder is no reason to refuse a test, unlike one that the user has named.

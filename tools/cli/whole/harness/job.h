@@ -72,7 +72,7 @@ class TestJob : public JobOf<TestCommand> {
 
   programs::TestPlan plan_;  // making it binds the program, which may build it
   const Stopwatch stopwatch_;
-  Duration time_ = command.series.time.value_or({});
+  Duration time_ = command.series.time.value_or(Duration{});
   Scenario scenario_ = plan_.load(registry);
   RunOutputs files_{*this, command.files, scenario_};
   SummaryFiles junit_{"", command.junit};
