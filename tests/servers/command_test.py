@@ -457,7 +457,7 @@ class Surroundings(Project):
                 ("test -- 'sleep 1'", "remove the quotes"),
                 ("test -- ./missing", "./missing"),
                 ("test --faults crash -- true", "stall, auto or none"),
-                ("test -w echo -- true", "--workload: this flag does not apply to a lone command"),
+                ("test -w echo -- true", "--workload: this option has no effect on a lone command"),
                 ("test --env UNSET -- true", "has no value"),
                 ("test --cluster . --env A=1", "excludes"),
                 ("run raft --env A=1", "--env requires")):

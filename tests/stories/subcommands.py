@@ -76,10 +76,11 @@ SUBCOMMANDS = {
     'replay': Subcommand(
         ['$old/repros/px.promise_volatile.json', '$old/more/repros/explore_raft.json --expect-pass',
          'run unmet.json --save-repro bug.json; bug.json',
-         'run story.json --save-repro pass.json; pass.json --nodes 5', '$old/recording',
+         'run story.json --save-repro pass.json; pass.json --nodes 5',
          '$old/more/job_repro.json --cluster $old/more/job --lenient',
          f'fuzz {CAMPAIGN} --no-shrink --jobs 1; ordain-failures'],
-        options=[*OUTPUTS, '--strict', '--timeline', '--why', '--state n1', '--verbose']),
+        options=[*OUTPUTS, '--strict', '--timeline', '--why', '--state n1', '--verbose'],
+        others=('$old/recording', '$old/recording --state n1 --format json')),
     'explore': Subcommand(
         ['$system --max-states 300', 'paxos --mutant px.ignore_accepted --max-states 1000',
          '$system/short_story --runs 20 --jobs 1', '2pc --depth 4',
@@ -126,8 +127,7 @@ SUBCOMMANDS = {
         others=(f'{SUBMISSION} --format junit', f'{SUBMISSION} --format gradescope')),
     'serve': Subcommand(['--write site', '$system --write one.html', 'story.json --write site'],
                         [''], others=('--write site --bin /usr/bin/true',)),
-    'live': Subcommand(['alone.json', 'alone.json --save-repro saved.json'],
-                       others=('wrong.json',)),
+    'live': Subcommand(['alone.json'], others=('wrong.json',)),
     'complete': Subcommand(['-- ""', '-- run --', '-- run $system/', '-- fuzz raft --mutant ""',
                             '-- run story.json --set /'], ['']),
     'manual': Subcommand(['', '--of run'], [''])}

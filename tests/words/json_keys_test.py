@@ -17,7 +17,7 @@ COMMANDS = [
     "run raft/put_crash_get --seed 1 --verify",
     "run mutants/raft/no_uptodate --why",
     "run paxos/short_story --seeds 1..2 --jobs 1 --verify --set /expect/verdict=violation",
-    "run ping/happy ping/crash --jobs 1 --set /expect/verdict=violation",
+    "run ping/happy ping/crash --set /expect/verdict=violation",
     f"test -w broadcast --node-count 2 --time-limit 1 --jobs 1 --bin /usr/bin/python3 {NODE}",
     "test --jobs 1 -- false",
 ]

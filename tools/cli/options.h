@@ -52,11 +52,6 @@ CLI::Option* add_seed_option(CLI::App& verb, Command& command, const std::string
 // "A..B" in whole numbers, A not above B; throws InputError that names the option.
 api::Seeds read_span(const std::string& option, const std::string& text);
 
-// Returns a check for CLI11, which refuses an empty value with this message.
-inline auto not_empty(const char* message) {
-  return [message](const std::string& text) { return std::string(text.empty() ? message : ""); };
-}
-
 // Splits at the commas outside JSON brackets and strings, and trims blanks.
 std::vector<std::string> split_at_commas(const std::string& text);
 

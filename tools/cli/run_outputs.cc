@@ -64,11 +64,6 @@ void add_run_output_options(CLI::App& verb, RunOutputOptions& options) {
   verb.add_option("--trace-format", options.trace_format, join(trace_format_names(), ", "))
       ->option_text("FORMAT");
   const auto use_page = [&options](const std::string& path) {
-    if (path.empty()) return;
-    if (!options.trace.empty()) {
-      throw InputError("--html",
-                       Problem{"", "it cannot be combined with --trace", "", "use one of them"});
-    }
     options.trace = path;
     options.trace_option = "--html";
     options.trace_format = "html";
@@ -109,6 +104,13 @@ RunOutputs::RunOutputs(const Job& job, const RunOutputOptions& options, const Sc
   if (!options.trace.empty()) {
     trace_.emplace(options.trace_option, options.trace);
     trace_format_ = trace_format(options.trace_format, options.trace);
+    if (options.clocks && trace_format_ != TraceFormat::ndjson)
+      throw InputError("--trace-clocks",
+                       Problem{"", "only an .ndjson trace takes it", "", "remove it"});
+    const bool is_filtered = options.window || !options.nodes.empty() || !options.kinds.empty();
+    if (is_filtered && trace_format_ == TraceFormat::html)
+      throw InputError("--trace",
+                       Problem{"", "a page holds the whole run, and takes no filter", "", ""});
     page_content_ = page_content(scenario, builtin_registry());
     if (trace_format_ == TraceFormat::html)
       page_ = page_template(options.trace_option, scenario, page_content_);

@@ -35,9 +35,9 @@ struct RunOutputOptions {
   std::string history_format;  // "jepsen"; anything else: Ordain's own
   std::string report;          // the HTML page
 
-  bool any() const { return any_but_report() || !report.empty(); }
-  bool any_but_report() const {
-    return !trace.empty() || !history.empty() || !repro.empty() || !folder.empty();
+  bool any() const {
+    return !trace.empty() || !history.empty() || !repro.empty() || !folder.empty() ||
+           !report.empty();
   }
 };
 

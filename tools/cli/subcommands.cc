@@ -104,7 +104,7 @@ const Command& Parser::parse(const CommandLine& line) {
 std::unique_ptr<Job> Parser::load(Printer& printer) const {
   const Command& command = *chosen().command;
   printer.begin(command.line, command.output);
-  printer.warn(idle_options(command));
+  refuse_idle_options(command);
   return chosen().load(printer);
 }
 

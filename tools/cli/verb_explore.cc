@@ -15,6 +15,7 @@
 #include "tools/api/loading/scenario_names.h"
 #include "tools/cli/explore_report.h"
 #include "tools/cli/options.h"
+#include "tools/cli/options/ignored_options.h"
 #include "tools/cli/options/shared_options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/reports/counterexample_text.h"
@@ -175,8 +176,7 @@ struct ExploreCommand : Command {
   uint64_t runs = 0;
   std::optional<Duration> time;
   unsigned jobs = 0;
-  std::vector<const char*> model_options;
-  std::vector<const char*> story_options{"--faults", "--runs", "--time", "--seed", "--jobs"};
+  std::string model_options = "--all";
 };
 
 class ExploreJob : public JobOf<ExploreCommand> {
@@ -185,7 +185,6 @@ class ExploreJob : public JobOf<ExploreCommand> {
 
  private:
   Report execute() override { return loaded_.story ? vary_story() : check_model(); }
-  void refuse_other_options() const;
   void stream_header(const Scenario& explored) const;
   void add_page(Report& to, const std::optional<Scenario>& failing, const NumberedSteps& steps,
                 const std::string& saved);
@@ -210,24 +209,17 @@ ExploreJob::ExploreJob(ExploreCommand& parsed, Printer& to) : JobOf(parsed, to) 
   if (!loaded_.story &&
       (program.names_programs() || registry.find(loaded_.protocol)->runs_programs))
     throw InputError(loaded_.source, Problem{"", kWhyProgramsAreNotExplored, "", ""});
-  refuse_other_options();
+  if (loaded_.story) {
+    refuse_options(command, command.model_options, "on a story, but only in model checking",
+                   "limit its search with --faults, --runs or --time");
+  } else {
+    refuse_options(command, "--faults --runs --time --seed --jobs",
+                   "in model checking, but only on a story",
+                   R"(use bounds such as --crashes, or add actions under "events")");
+  }
   loaded_.seed = command.seed.value_or(loaded_.seed);
   if (!command.page.empty()) page_.emplace("--report", command.page);
   catch_interrupts();
-}
-
-void ExploreJob::refuse_other_options() const {
-  for (const char* option : loaded_.story ? command.model_options : command.story_options) {
-    if (!command.has(option)) continue;
-    if (loaded_.story) {
-      throw InputError(
-          option, Problem{"", "applies only to model checking, and this scenario is a story", "",
-                          "limit its search with --faults, --runs or --time"});
-    }
-    throw InputError(option,
-                     Problem{"", "applies only to a story, and this scenario is model-checked", "",
-                             R"(use bounds such as --crashes, or add actions under "events")"});
-  }
 }
 
 void ExploreJob::stream_header(const Scenario& explored) const {
@@ -364,14 +356,13 @@ void add_explore_verb(Parser& parser) {
   // These are settings of the scenario's "explore", so that both are checked in one place.
   for (const Option& bound : kBounds) {
     const auto take = [&bound, &request = command.scenario.request](const std::string& value) {
-      if (!value.empty()) request.settings.push_back({std::string("/explore/") + bound.key, value});
+      request.settings.push_back({std::string("/explore/") + bound.key, value});
     };
     verb.add_option_function<std::string>(bound.flag, take, bound.about)->option_text(bound.value);
-    command.model_options.push_back(bound.flag);
+    command.model_options += std::string(" ") + bound.flag;
   }
   verb.add_flag("--all", command.all,
                 "continue after a violation, to find the first one of each property");
-  command.model_options.push_back("--all");
   verb.add_option("--save-repro", command.repro,
                   "save the first counterexample here; default: SCENARIO-PROPERTY.repro.json")
       ->option_text("FILE");

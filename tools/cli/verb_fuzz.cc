@@ -15,6 +15,7 @@
 #include "tools/cli/campaign_end.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/options/fault_options.h"
+#include "tools/cli/options/ignored_options.h"
 #include "tools/cli/options/shared_options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/reports/configuration_rows.h"
@@ -212,11 +213,8 @@ void require_shard(const FuzzCommand& command) {
 
 void FuzzJob::load_shard() {
   if (command.shard.empty()) require_shard(command);
-  for (const char* option : {"--junit", "--out", "--shrink-time", "--shrink-replays"}) {
-    if (!command.has(option)) continue;
-    throw InputError(option, Problem{"", "a shard writes only its own report", "",
-                                     "pass this option to `merge`"});
-  }
+  refuse_options(command, "--junit --out --shrink-time --shrink-replays", "in a shard",
+                 "pass it to `merge`");
   if (names_html_file(command.campaign.report)) {
     throw InputError("--report", Problem{"", "a shard's report is not HTML", "",
                                          "name a folder; `merge --report` writes HTML"});

@@ -53,6 +53,8 @@ the failure, or with --state n1 --at EVENT those of one node at that event.
 Exit status: 0 reproduced, 1 not reproduced, 2 bad input, 3 nondeterministic,
 130 interrupted. With --expect-pass: 0 no violation, 1 a violation, 4 undecided.)";
 
+constexpr const char* kRunFileOptions = "--trace --html --history --report --output --save-repro";
+
 struct ReplayCommand : Command {
   ToldRunOptions told;
   StateOptions state;
@@ -91,7 +93,6 @@ class ReplayJob : public JobOf<ReplayCommand> {
   std::string command_text(const Replayed& replayed, const std::string& again) const;
   void write_replay_members(JsonWriter& out, const Replayed& replayed,
                             const std::vector<std::string>& changed_files) const;
-  void refuse_outputs(const std::string& reason) const;
   CommandLine replay_command(const Scenario& run, const ArgumentList& more = {}) const {
     return suggest("replay", command.scenario, run, more);
   }
@@ -102,20 +103,6 @@ class ReplayJob : public JobOf<ReplayCommand> {
   Conclusion conclusion_;
   bool has_hidden_files_ = false;
 };
-
-void ReplayJob::refuse_outputs(const std::string& reason) const {
-  const auto refuse = [&](const std::string& option, const std::string& path) {
-    if (path.empty()) return;
-    throw InputError(option, Problem{"", "\"" + path + "\" cannot be written: " + reason, "",
-                                     "leave out " + option});
-  };
-  const RunOutputOptions& files = command.told.files;
-  refuse(files.trace_option, files.trace);
-  refuse("--history", files.history);
-  refuse("--report", files.report);
-  refuse("--output", files.folder);
-  refuse("--save-repro", files.repro);
-}
 
 std::string version_text(const api::ReplayOutcome& outcome, const std::string& processor,
                          bool asked_for_lenient) {
@@ -325,28 +312,24 @@ void ReplayJob::open_debugger() const {
     throw InputError("--debug", Problem{"", "this run hangs or crashes Ordain's process", "",
                                         "save a shorter test with --save-scenario, and name that"});
   }
-  refuse_outputs("the run ends in the debugger");
+  refuse_options(command, kRunFileOptions, "on a run that ends in the debugger");
   (has_programs ? whole_program().debug_node : debug_handler)(
       *this, *prepared_,
       {command.debug.node, command.debug.command, selected_event(command.state, *prepared_)});
 }
 
 Report ReplayJob::replay_recording() const {
-  if (command.expect_pass) {
-    throw InputError("--expect-pass",
-                     Problem{"", "a live recording has no schedule to run", "", "name a repro"});
-  }
   if (command.state.time) {
     throw InputError("--at", Problem{"", "a live recording takes an input's number, not a time", "",
                                      "--verbose lists the inputs"});
   }
-  refuse_outputs("a recording is replayed one node at a time");
-  printer.warn(ignored_options(command,
-                               "--set --nodes --loss --delay --duration --mutant --unshrunk "
-                               "--lenient --timeline --why --bin --cluster",
-                               "for a live recording"));
+  refuse_options(command,
+                 std::string(kRunFileOptions) +
+                     " --expect-pass --set --nodes --loss --delay --duration --mutant --unshrunk "
+                     "--lenient --timeline --why --bin --cluster --arg",
+                 "on a live recording");
   if (output.json() && command.state.node.empty())
-    printer.warn(ignored_options(command, "--format", "for a live recording without --state"));
+    refuse_options(command, "--format", "on a live recording without --state");
   return whole_program().replay_live(
       *this, command.scenario.path, command.state,
       {command.strict, command.told.verbose, command.scenario.inputs});
@@ -355,14 +338,9 @@ Report ReplayJob::replay_recording() const {
 // Prints each repro's path and result, and its steps only on request.
 Report ReplayJob::replay_each() {
   const ToldRunOptions& told = command.told;
-  if (told.files.any() || !command.state.node.empty() || !command.debug.node.empty()) {
-    throw InputError(
-        command.scenario.path,
-        Problem{"",
-                "--state, --debug and output files need one repro, but this folder has " +
-                    std::to_string(repros_.size()),
-                "", "name one, such as " + repros_.front()});
-  }
+  refuse_options(command, std::string(kRunFileOptions) + " --state --debug",
+                 "on a folder of " + count(repros_.size(), "repro"),
+                 "name one, such as " + repros_.front());
   command.output.quiet |= !(told.verbose || told.why || told.timeline || output.json());
   std::vector<api::Status> results;
   for (const std::string& repro : repros_) {
@@ -417,9 +395,10 @@ Report ReplayJob::replay_file() {
   const StateOptions& state = command.state;
   const bool lost = api::needs_worker(loaded);
   catch_interrupts();
-  if (lost) refuse_outputs("this run hangs or crashes");
+  if (lost) refuse_options(command, kRunFileOptions, "on a run that hangs or crashes");
   ToldRunOptions printing = command.told;
   if (!state.node.empty()) {
+    refuse_options(command, "--strict", "with --state");
     if (lost && !state.has_moment()) {
       throw InputError("--state", Problem{"", "this run hangs or crashes the process",
                                           "choose an earlier event with --at EVENT", ""});
@@ -450,12 +429,10 @@ void add_debug_options(CLI::App& verb, DebugOptions& options) {
   CLI::Option* debug =
       verb.add_option("--debug", options.node,
                       "stop this node's handler or program, and open it in a debugger")
-          ->check(not_empty("it is empty"))
           ->excludes("--state", "--why", "--verbose")
           ->option_text("NODE");
   verb.add_option("--debugger", options.command,
                   "gdb, dlv, py-spy, or a shell command with {pid}; default: by the program")
-      ->check(not_empty("it is empty"))
       ->needs(debug)
       ->option_text("COMMAND");
   verb.get_option("--at")

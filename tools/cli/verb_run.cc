@@ -3,8 +3,10 @@
 
 #include "sim/explore/campaign/seed_token.h"
 #include "sim/scenario/swarm/story_swarm.h"
+#include "sim/scenario/systems.h"
 #include "tools/api/with_seed.h"
 #include "tools/cli/options/fault_options.h"
+#include "tools/cli/options/ignored_options.h"
 #include "tools/cli/run_job.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/subcommands.h"
@@ -17,27 +19,12 @@ constexpr const char* kRunExamples =
     R"(Exit status: 0 passed (ended as the scenario expects), 1 failed, 2 bad input,
 3 nondeterministic, 4 undecided, 130 interrupted.)";
 
+constexpr const char* kSingleRunOptions =
+    "--trace --html --history --output --save-repro --state --timeline --why --verbose";
+
 bool has_single_run_options(const RunCommand& command) {
-  const ToldRunOptions& told = command.told;
-  return told.files.any_but_report() || told.verbose || told.timeline || told.why ||
-         !command.state.node.empty();
-}
-
-void require_no_single_run_options(const RunCommand& command, const std::string& option) {
-  if (!has_single_run_options(command)) return;
-  throw InputError(
-      option, Problem{"",
-                      "--trace, --history, --output, --save-repro, --state, --timeline, --why and "
-                      "--verbose need a single run",
-                      "", "leave out " + option + ", and choose one seed with --seed"});
-}
-
-void require_fixed_seeds(const RunCommand& command) {
-  if (command.series.time || command.until_failure) {
-    throw InputError(command.until_failure ? "--until-failure" : "--time",
-                     Problem{"", "a sweep, comparison or CSV table needs a fixed range of seeds",
-                             "", "use only --runs or --seeds"});
-  }
+  return std::ranges::any_of(listed_words(kSingleRunOptions),
+                             [&](const std::string& name) { return command.has(name); });
 }
 
 // The command line's, else the scenario's, else a new one each time: it is printed with every run.
@@ -80,19 +67,13 @@ RunJob::RunJob(RunCommand& parsed, Printer& to)
 
 // Loads all scenarios first, so that a mistake in the last one does not wait for the others' runs.
 void RunJob::load_several() {
-  const auto refuse = [&](const std::string& option, const std::string& what) {
-    throw InputError(option, Problem{"",
-                                     what + " needs a single scenario, but \"" +
-                                         command.paths.front() + "\" is a second one",
-                                     "", "leave out " + option + ", or run each scenario alone"});
-  };
-  for (const char* option :
-       {"--trace", "--html", "--history", "--output", "--save-repro", "--report", "--state",
-        "--timeline", "--why", "--verbose", "--sweep", "--compare", "--time"}) {
-    if (command.has(option)) refuse(option, "this option");
-  }
-  if (output.format == "csv") refuse("--format", "a CSV table");
-  if (is_seed_token(command.seed.text)) refuse("--seed", "a seed token");
+  const std::string reason = "with a second scenario, \"" + command.paths.front() + '"';
+  const std::string advice = "remove it, or name a single scenario";
+  refuse_options(command, std::string(kSingleRunOptions) + " --report --sweep --compare --time",
+                 reason, advice);
+  if (output.format == "csv") refuse_options(command, "--format", reason, advice);
+  if (is_seed_token(command.seed.text))
+    refuse_options(command, "--seed", "as a token " + reason, advice);
   bind();
   catch_interrupts();
   command.paths.insert(command.paths.begin(), command.scenario.path);
@@ -106,35 +87,20 @@ void RunJob::load_several() {
 }
 
 void RunJob::load_comparison() {
-  require_no_single_run_options(command, "--compare");
-  require_fixed_seeds(command);
-  if (command.verify || !command.junit.empty() || !command.sweep.empty()) {
-    throw InputError("--compare",
-                     Problem{"", "it cannot be combined with --verify, --junit or --sweep", "",
-                             "use --sweep /protocol=A,B instead"});
-  }
+  refuse_options(command, kSingleRunOptions, "on several runs",
+                 "choose one protocol and one --seed");
   scenarios.front().seeds = seeds_from(seeds().first, command.series);
   files.emplace(command.told.files.report, "");
   work_ = run_comparison;
 }
 
 void RunJob::load_series() {
-  const SeriesOptions& series = command.series;
-  const std::string& page = command.told.files.report;
-  const std::string option = !command.sweep.empty() ? "--sweep"
-                             : series.seeds         ? "--seeds"
-                             : series.runs > 0      ? "--runs"
-                             : series.time          ? "--time"
-                                                    : "--format csv";
-  require_no_single_run_options(command, option);
-  if (command.sweep.empty() && !page.empty()) {
-    throw InputError("--report", Problem{"", "a report plots a single run, a sweep or a comparison",
-                                         "", "leave out " + option + ", or add --sweep"});
-  }
-  scenarios.front().seeds = seeds_from(seeds().first, series);
-  files.emplace(page, command.junit);
+  const std::string report = command.sweep.empty() ? " --report" : "";
+  refuse_options(command, kSingleRunOptions + report, "on several runs",
+                 "choose a single run with --seed");
+  scenarios.front().seeds = seeds_from(seeds().first, command.series);
+  files.emplace(command.told.files.report, command.junit);
   work_ = command.sweep.empty() && output.format != "csv" ? run_many : run_sweep;
-  if (work_ == run_sweep) require_fixed_seeds(command);
 }
 
 Report RunJob::execute() {

@@ -15,30 +15,29 @@ struct IdleOptions {
   const char* options;
   bool with;  // they are ignored with any of `others`, or else without all of them
   const char* others;
-  const char* remark = "";
 };
 
 constexpr IdleOptions kIdleOptions[] = {
-    {"", "--trace-format --trace-clocks", false, "--trace"},
-    {"", "--trace-nodes --trace-types", false, "--trace",
-     "; it limits only that file, so add --trace run.ndjson"},
-    {"", "--trace-window", false, "--trace",
-     "; it takes event numbers from the first column of --verbose, such as 100..200"},
+    {"", "--trace-format --trace-clocks --trace-nodes --trace-types --trace-window", false,
+     "--trace"},
+    {"", "--html", true, "--trace"},
     {"", "--shrink-time --shrink-replays", true, "--no-shrink"},
-    {"", "--verify --why --verbose --timeline --lenient", true, "--state"},
+    {"", "--verify --why --verbose --timeline", true, "--state"},
     {"", "--timeline", true, "--quiet"},
-    {"run", "--outage", false, "--sweep --compare"},
-    {"run", "--jobs --until-failure", false, "--runs --seeds --time --sweep --compare"},
-    {"replay", "--lenient --strict --expect-pass --timeline", true, "--debug"},
+    {"run", "--outage", false, "--sweep --compare --format=csv"},
+    {"run", "--jobs --until-failure", false,
+     "--runs --seeds --time --sweep --compare --format=csv"},
+    {"run", "--time --until-failure", true, "--sweep --compare --format=csv"},
+    {"run", "--verify --junit --sweep", true, "--compare"},
+    {"replay", "--strict --expect-pass --timeline", true, "--debug"},
     {"test", "--until-failure", false, "--runs --seeds --time --test-count"},
-    {"test", "--nemesis-interval", false, "--faults --nemesis --cluster"},
     {"test", "--store", true, "--no-store"},
     {"serve", "--port --listen --allow-host", true, "--write"},
 };
 
-// These ask for a check or change what is checked, so a command must not pass without them.
-constexpr const char* kCheckingOptions =
-    "--verify --strict --expect-pass --set --nodes --loss --delay --duration --mutant";
+// A program may take an empty word, the main man page has no subcommand, and the rest are
+// Maelstrom's.
+constexpr const char* kMayBeEmpty = "--arg --of --nemesis --username --password --ssh-private-key";
 
 void refuse_seed_setting(const Command& command) {
   if (command.line.subcommand != "fuzz" || !command.has("--set")) return;
@@ -52,31 +51,35 @@ void refuse_seed_setting(const Command& command) {
 
 }  // namespace
 
-Warnings ignored_options(const Command& command, const char* options, const std::string& reason) {
-  Warnings out;
-  for (const std::string& name : listed_words(options)) {
-    if (!command.has(name)) continue;
-    if (is_listed(name, listed_words(kCheckingOptions)))
-      throw InputError(name,
-                       Problem{"", "this option cannot take effect " + reason, "", "remove it"});
-    out.push_back({(name + " is ignored ").append(reason)});
+void refuse_options(const Command& command, const std::string& options, const std::string& reason,
+                    const std::string& advice) {
+  for (const std::string& name : listed_words(options.c_str())) {
+    if (command.has(name))
+      throw InputError(name, Problem{"", "this option has no effect " + reason, "", advice});
   }
-  return out;
 }
 
-Warnings idle_options(const Command& command) {
-  refuse_seed_setting(command);
-  Warnings out;
-  const auto is_given = [&](const std::string& name) { return command.has(name); };
-  const bool is_csv = command.output.format == "csv";  // a CSV table is a sweep over no key
-  for (const IdleOptions& row : kIdleOptions) {
-    if (!row.subcommand.empty() && (row.subcommand != command.line.subcommand || is_csv)) continue;
-    if (std::ranges::any_of(listed_words(row.others), is_given) != row.with) continue;
-    const std::string reason =
-        (row.with ? "with " : "without ") + listed_words(row.others).front() + row.remark;
-    std::ranges::move(ignored_options(command, row.options, reason), std::back_inserter(out));
+void refuse_idle_options(const Command& command) {
+  for (const auto& [name, values] : command.given) {
+    if (name.starts_with("--") && is_listed("", values) &&
+        !is_listed(name, listed_words(kMayBeEmpty)))
+      throw InputError(name,
+                       Problem{"", "the value is empty", "", "give one, or remove the option"});
   }
-  return out;
+  refuse_seed_setting(command);
+  const auto is_given = [&](const std::string& word) {
+    return command.has(word) || word == "--format=" + command.output.format;
+  };
+  for (const IdleOptions& row : kIdleOptions) {
+    if (!row.subcommand.empty() && row.subcommand != command.line.subcommand) continue;
+    const std::vector<std::string> others = listed_words(row.others);
+    const auto found = std::ranges::find_if(others, is_given);
+    if (row.with && found != others.end()) {
+      refuse_options(command, row.options, "with " + *found, "remove one of them");
+    } else if (!row.with && found == others.end()) {
+      refuse_options(command, row.options, "without " + others.front());
+    }
+  }
 }
 
 }  // namespace ordain::cli

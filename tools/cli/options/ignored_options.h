@@ -1,19 +1,17 @@
-// Warns of options that have no effect in a command. They are no errors, since scripts pass them,
-// unless they ask for a check: both functions then throw InputError.
+// Refuses the options that a command would ignore. Each function throws InputError.
 #pragma once
 
 #include <string>
 
 #include "tools/cli/options/command.h"
-#include "tools/files/warning_sink.h"
 
 namespace ordain::cli {
 
-// Returns a warning for those of `options`, a list with spaces, that were given: "--x is ignored
-// REASON".
-Warnings ignored_options(const Command& command, const char* options, const std::string& reason);
+// Refuses the first of `options`, a list with spaces, that was given: "it has no effect REASON".
+void refuse_options(const Command& command, const std::string& options, const std::string& reason,
+                    const std::string& advice = "remove it");
 
-// Returns a warning for each option that needs another one, or that another one overrides.
-Warnings idle_options(const Command& command);
+// Refuses an option that is empty, that needs another one, or that another one overrides.
+void refuse_idle_options(const Command& command);
 
 }  // namespace ordain::cli

@@ -69,7 +69,6 @@ void add_bin_options(CLI::App& verb, ProgramOptions& options) {
   CLI::Option* bin =
       verb.add_option("--bin", options.bin,
                       "the program that each node runs; its arguments follow it, or follow --")
-          ->check(not_empty("the path is empty"))
           ->option_text("FILE");
   verb.add_option("--arg", options.arguments, "an argument for the program; repeatable")
       ->allow_extra_args(false)
@@ -87,7 +86,6 @@ void add_cluster_options(CLI::App& verb, ProgramOptions& options) {
   CLI::Option* cluster =
       verb.add_option("--cluster", options.cluster,
                       "the Procfile or cluster file of real servers and their clients")
-          ->check(not_empty("the path is empty"))
           ->option_text("FILE");
   verb.add_option(
           "--var", options.variables,

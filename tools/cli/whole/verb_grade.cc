@@ -36,10 +36,7 @@ struct GradeCommand : Command {
 void add_grade_options(CLI::App& verb, GradeCommand& arguments) {
   grader::GradeOptions& grading = arguments.grading;
   const auto add = [&](const char* name, auto& value, const char* word, const char* about) {
-    return verb.add_option(name, value, about)
-        ->allow_extra_args(false)
-        ->check(not_empty("the value is empty"))
-        ->option_text(word);
+    return verb.add_option(name, value, about)->allow_extra_args(false)->option_text(word);
   };
   verb.add_option("LAB", arguments.lab, "the lab.json, or its folder")->required();
   add_bin_options(verb, arguments.program);
@@ -72,7 +69,6 @@ void add_grade_options(CLI::App& verb, GradeCommand& arguments) {
   add("--user", grading.user, "NAME", "as root, run the program as this user; default: nobody");
   add_time(verb, "--time-limit", arguments.time_limit,
            "the real time for a submission (with --class: 30m); the remaining tests are not graded")
-      ->check(not_empty("the value is empty"))
       ->option_text("DURATION");
   add("--build-log", grading.build_log, "FILE",
       "instead of --bin: the build failed, and this file has the errors")

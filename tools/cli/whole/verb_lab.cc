@@ -3,6 +3,7 @@
 
 #include "protocols/builtin.h"
 #include "tools/cli/options.h"
+#include "tools/cli/options/ignored_options.h"
 #include "tools/cli/page_file.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/whole/entry.h"
@@ -98,9 +99,6 @@ Report package_lab(const LabCommand& arguments) {
 
 Report act_on_lab(const Job& /*job*/, const LabCommand& arguments) {
   const std::string& action = arguments.action;
-  const auto refuse = [](const std::string& message, const std::string& suggestion) {
-    throw InputError("lab", Problem{"", message, "", suggestion});
-  };
   const std::vector<std::string> actions{"list", "new", "package"};
   if (std::count(actions.begin(), actions.end(), action) == 0) {
     throw InputError(
@@ -108,16 +106,14 @@ Report act_on_lab(const Job& /*job*/, const LabCommand& arguments) {
                        did_you_mean(action, actions)});
   }
   if (action != "list" && !arguments.has("NAME")) {
-    refuse("`lab " + action + "` needs a name",
-           action == "new" ? "`ordain lab list` prints the names" : "name the lab.json");
+    throw InputError("lab", Problem{"", "`lab " + action + "` needs a name", "",
+                                    action == "new" ? "`ordain lab list` prints the names"
+                                                    : "name the lab.json"});
   }
-  for (const std::string option :
-       {"NAME", "--lang", "--out", "--secret-file", "--time-limit", "--budget-factor"}) {
-    const bool is_for_package = option != "NAME" && option != "--lang" && option != "--out";
-    if (arguments.has(option) && (action == "list" || (action == "new" && is_for_package))) {
-      refuse("`lab " + action + "` takes no " + option, "leave it out");
-    }
-  }
+  const std::string reason = "in `lab " + action + "`";
+  if (action == "list") refuse_options(arguments, "NAME --lang --out", reason);
+  if (action != "package")
+    refuse_options(arguments, "--secret-file --time-limit --budget-factor", reason);
   return (action == "list" ? list_labs : action == "new" ? create_lab : package_lab)(arguments);
 }
 

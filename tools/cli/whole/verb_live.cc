@@ -152,10 +152,6 @@ Report LiveJob::execute() {
   const Names names(make_cast(api::prepare(builtin_registry(), loaded).spec));
   if (!command.watch.feed.empty()) claim_output("--feed", command.watch.feed);
   RunOutputs written(*this, command.files, loaded);
-  if (written.wants_repro()) {
-    printer.warn(warnings_about(
-        loaded, {{"--save-repro", "a live run has no repro", "", "use --record FOLDER"}}));
-  }
   refuse_byzantine(loaded, "live mode");  // before any file is replaced
   std::optional<TemporaryFolder> temporary;
   if (record.empty()) {
@@ -257,8 +253,7 @@ void add_live_verb(Parser& parser) {
       ->option_text("FILE");
   verb.add_option("--as", command.as)->group("");  // a node's own process
   add_run_output_options(verb, command.files);
-  verb.get_option("--save-repro")
-      ->description("writes nothing: a live run has no repro; use --record");
+  verb.remove_option(verb.get_option("--save-repro"));
   refuse_program_option(verb, kWhyProgramsAreNotLive);
   add_output_options(verb, command.output);
 }

@@ -169,9 +169,6 @@ case_short_help() {
 
 # A trace is not mistaken for a broken repro, and its filters say what they take.
 case_trace_advice() {
-  exits 0 "$ORDAIN" run ping/happy --verbose --trace-nodes n1 --trace-window 1s..2s
-  grep -q 'add --trace run.ndjson' stderr
-  grep -q 'event numbers' stderr
   advises 'event numbers' run ping/happy --trace run.ndjson --trace-window 1s..2s
   exits 0 "$ORDAIN" run ping/happy --trace run.ndjson --trace-window 1..20 --save-repro r.json
   advises --save-repro replay run.ndjson

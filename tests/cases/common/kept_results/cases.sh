@@ -69,11 +69,11 @@ case_output_of_another_kind() { # slow
 case_repro_replaced() { # slow
   run() {
     "$ORDAIN" test -w unique-ids --node-count 2 --time-limit 2 --no-store --out found \
-      --shrink-replays 5 "${node[@]}" "$@"
+      "${node[@]}" "$@"
   }
-  exits 1 run
+  exits 1 run --shrink-replays 5
   md5sum found/*.json >sums
-  exits 1 run
+  exits 1 run --shrink-replays 5
   [[ $(md5sum found/*.json) == "$(cat sums)" ]]
   exits 1 run --seed 5 --no-shrink
   md5sum -c sums

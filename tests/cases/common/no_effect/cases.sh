@@ -200,15 +200,13 @@ case_spared_variant() {
   holds 'not r["contenders"]'
 }
 
-# An option that asks for a check is refused where the command would not make that check.
+# A live recording takes no option that would change or describe a simulated run.
 case_ignored_checks() {
-  exits 2 "$ORDAIN" run ping/happy --verify --state n1
-  grep -q -- '--verify' stderr
-  exits 0 "$ORDAIN" run ping/happy --why --state n1
   recording=$SCENARIOS/../tests/released/0.14/recording
   exits 2 "$ORDAIN" replay "$recording" --set /nodes=5
   grep -q 'live recording' stderr
-  exits 0 "$ORDAIN" replay "$recording" --timeline
+  exits 2 "$ORDAIN" replay "$recording" --timeline
+  exits 2 "$ORDAIN" replay "$recording" --format json
 }
 
 # A rule that only some runs have must act in one of them.

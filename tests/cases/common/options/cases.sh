@@ -29,7 +29,7 @@ case_mutant_and_faults() {
   grep -q rf.revote stdout
 }
 
-# An option that has no effect gives an error or a warning.
+# A wrong mutant or fault gives an error, and a mutant that is not detected gives a warning.
 case_no_silent_option() {
   says() {
     exits "$1" "$ORDAIN" run plain.json --seed 1 -q "${@:3}"
@@ -39,12 +39,69 @@ case_no_silent_option() {
   says 2 no_op --mutant fig8
   says 0 'not detected' --mutant amnesia_restart
   says 2 'mean "partition"' --faults partiton
-  says 0 'ignored without --trace' --trace-clocks
-  says 0 'ignored with --state' --why --state n1
   exits 0 "$ORDAIN" run plain.json --seed 1 --time 1h --runs 2 -j 2 --until-failure -q
   [[ ! -s stderr ]]
   exits 0 "$ORDAIN" run plain.json --seed 1 --time 1ns
   grep -q ' 1 passed' stdout
+}
+
+# Each row has the option that its command would ignore, or that is malformed, and then the command.
+case_ignored_options() {
+  mkdir two
+  for name in a b; do exits 0 "$ORDAIN" run ping/corrupted -q --save-repro two/$name.json; done
+  echo=(-w echo --bin /bin/false)
+  while read -r option line; do
+    eval "exits 2 \"\$ORDAIN\" $line" </dev/null
+    grep -qF -- "error: $option: " stderr || fail "$line: $(cat stderr)"
+  done <<'ROWS'
+--trace-clocks run plain.json --trace-clocks
+--trace-clocks run plain.json --trace t.mmd --trace-clocks
+--trace run plain.json --trace t.html --trace-nodes n1
+--trace-nodes run plain.json --html t.html --trace-nodes n1
+--trace-window test "${echo[@]}" --trace-window 1..9
+--trace-format replay two/a.json --trace-format ndjson
+--trace-types live plain.json --trace-types send
+--html run plain.json --html t.html --trace t.mmd
+--why run plain.json --why --state n1
+--verify run plain.json --verify --state n1
+--timeline run plain.json --timeline --quiet
+--outage run plain.json --outage 100 --runs 2
+--jobs run plain.json -j 2
+--until-failure run plain.json --until-failure
+--until-failure run plain.json --until-failure --format csv
+--time run plain.json --time 1s --sweep nodes=3,5
+--junit run plain.json --junit j.xml --compare raft,paxos
+--why run plain.json --why --compare raft,paxos
+--history run plain.json --history h.edn --runs 2
+--report run plain.json --report r.html --seeds 1..2
+--timeline run plain.json plain.json --timeline
+--verbose replay two/a.json --verbose --state n1
+--strict replay two/a.json --strict --state n1
+--timeline replay two/a.json --timeline --debug n1
+--state replay two --state n1
+--shrink-time fuzz plain.json --no-shrink --shrink-time 1s
+--shrink-replays merge two --no-shrink --shrink-replays 9
+--out fuzz plain.json --shard 0/2 --report r/ --out o
+--until-failure test "${echo[@]}" --until-failure
+--store test "${echo[@]}" --store s --no-store
+--date test "${echo[@]}" --date now
+--rate test --rate 5 -- true
+--depth explore raft/put_crash_get --depth 2
+--runs explore raft --runs 2
+--port serve --write site --port 0
+--lang lab list --lang go
+--time-limit lab new raft --time-limit 1m
+--time fuzz plain.json --time soon
+--time shrink two/a.json --time ''
+--junit run plain.json --junit ''
+--depth explore raft --depth ''
+ROWS
+}
+
+# Maelstrom's options are accepted even where they change nothing.
+case_options_of_maelstrom() {
+  exits 1 "$ORDAIN" test -w echo --bin /bin/false --no-shrink --no-store --nemesis-interval 5 \
+    --no-ssh --password '' --topology line
 }
 
 # A campaign with an HTML report saves its failures and exits with 1, and their folder replays.
@@ -220,10 +277,8 @@ case_nested_keys_in_reference() {
   test "$(grep -c '"catch_up": {' "$SCENARIOS/scenario.schema.json")" = 1
 }
 
-# The first comes before the campaign, the second after the report, and the last from a lower layer.
+# The first comes after the report, and the second from a lower layer.
 case_warnings_reach_json() {
-  exits 0 "$ORDAIN" fuzz ping/happy --runs 1 --no-shrink --shrink-time 1s --format json
-  holds 'len([w for w in r["warnings"] if "--shrink-time" in w]) == 1'
   exits 0 "$ORDAIN" run raft/put_crash_get --seed 1 --mutant revote --format json
   holds '["was not detected" in w for w in r["warnings"]] == [True]'
   [[ $(grep -c '^warning: .*was not detected' stderr) == 1 ]]

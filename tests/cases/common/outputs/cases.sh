@@ -218,16 +218,14 @@ case_files_with_state() {
   test ! -e d.ndjson
 }
 
-# The replay of a recording refuses each file that it cannot write; the help of live says so for
-# a repro.
+# The replay of a recording refuses each file that it cannot write, and live takes no repro.
 case_files_that_are_not_written() {
   exits 0 "$ORDAIN" live ping.json --record recorded
   for option in trace=t.ndjson history=h.edn output=o save-repro=r.json html=p.html; do
     exits 2 "$ORDAIN" replay recorded "--$option"
-    grep -q -- "--${option%=*}: .* cannot be written" stderr
+    grep -q -- "--${option%=*}: .* no effect" stderr
   done
-  exits 0 "$ORDAIN" live --help
-  grep -q -- '--save-repro.*writes nothing' stdout
+  exits 2 "$ORDAIN" live ping.json --save-repro r.json
 }
 
 # The results of an earlier job are removed, unless the command reads them; other files stay.

@@ -59,10 +59,10 @@ case_tolerance() {
 # An option of the other search is refused.
 case_options() {
   for option in --crashes=1 --all; do
-    exits 2 "$ORDAIN" explore raft/short_story $option; prints 'only to model checking'
+    exits 2 "$ORDAIN" explore raft/short_story $option; prints 'only in model checking'
   done
   for option in --faults=1 --runs=5 --time=1s --seed=2 --jobs=2; do
-    exits 2 "$ORDAIN" explore raft $option; prints 'only to a story'
+    exits 2 "$ORDAIN" explore raft $option; prints 'only on a story'
   done
   exits 2 "$ORDAIN" explore raft/short_story --faults 0
   exits 2 "$ORDAIN" explore raft/short_story --set /explore/crashes=1; prints 'use --faults'

@@ -250,7 +250,7 @@ case_bad_files() {
   says '"no-such-server" was not found.*apt-get install some-server'
   file=cluster.json
   for bad in '--var=bug=stail did.you.mean..stale' '--var=bugs=1 did.you.mean..bug' \
-    '--rate=5 does.not.apply' '--node-count=3 count' '--bin=x excludes'; do
+    '--rate=5 no.effect' '--node-count=3 count' '--bin=x excludes'; do
     cluster_test 2 "${bad% *}"; says "${bad#* }"
   done
   [[ ! -e store ]]

@@ -43,7 +43,6 @@ void add_maelstrom_options(CLI::App& verb, programs::TestFlags& flags) {
   const auto value = [&](const char* name, std::string& target, const char* word,
                          const std::string& about) {
     verb.add_option(name, target, about + (target.empty() ? "" : "; default: " + target))
-        ->check(not_empty("the value is empty"))
         ->multi_option_policy(CLI::MultiOptionPolicy::TakeLast)
         ->group(kTestFlagsGroup)
         ->option_text(word);
@@ -127,24 +126,21 @@ void add_result_options(CLI::App& verb, TestCommand& options) {
 }
 
 void settle_flags_without_bin(TestCommand& options) {
-  const std::string subject = options.program.names_command() ? "a lone command" : "--cluster";
-  const auto refuse = [&](std::initializer_list<const char*> flags, const char* suggestion) {
-    for (const char* flag : flags) {
-      if (!options.has(flag)) continue;
-      throw InputError(flag, Problem{"", "this flag does not apply to " + subject, "", suggestion});
-    }
-  };
   if (options.program.names_command()) {
     for (const std::string& name : options.scenario_flags) {
       if (is_listed(name, {"--time-limit", "--faults", "--nemesis", "--set", "--date"})) continue;
-      refuse({name.c_str()}, "remove it, or name a Maelstrom node with --bin FILE");
+      refuse_options(options, name, "on a lone command",
+                     "remove it, or name a Maelstrom node with --bin FILE");
     }
   }
-  refuse({"--node-count", "--nodes", "--nodes-file"}, "set a role's \"count\" in the cluster file");
-  refuse({"--consistency-models"}, "set the \"property\" of the cluster file's \"check\"");
-  refuse({"--workload", "--rate", "--topology", "--key-count", "--max-txn-length",
-          "--max-writes-per-key"},
-         "the clients choose their operations; pass settings to them with --var");
+  const std::string reason = "with --cluster";
+  refuse_options(options, "--node-count --nodes --nodes-file", reason,
+                 "set a role's \"count\" in the cluster file");
+  refuse_options(options, "--consistency-models", reason,
+                 "set the \"property\" of the cluster file's \"check\"");
+  refuse_options(options,
+                 "--workload --rate --topology --key-count --max-txn-length --max-writes-per-key",
+                 reason, "the clients choose their operations; pass settings to them with --var");
   programs::TestFlags& flags = options.flags;
   for (const auto& [name, value] : {std::pair{"--time-limit", &flags.time_limit},
                                     {"--concurrency", &flags.concurrency},
@@ -188,14 +184,14 @@ void settle_test_flags(TestCommand& options, Printer& printer) {
   options.series.apply_seed_range(options.seed);
   if (options.program.bin.empty()) {
     settle_flags_without_bin(options);
-  } else if (options.has("--faults-from")) {
-    throw InputError("--faults-from", Problem{"", "this flag applies only to --cluster", "", ""});
-  } else if (options.has("--date")) {
-    throw InputError("--date", Problem{"", "this flag applies only to a command and to --cluster",
-                                       "", "remove it"});
+  } else {
+    refuse_options(options, "--faults-from --date", "with --bin");
   }
-  for (const char* names : {kIgnoredFlags, kIgnoredOptions})
-    printer.warn(ignored_options(options, names, "in a simulated cluster"));
+  for (const char* names : {kIgnoredFlags, kIgnoredOptions}) {
+    for (const std::string& name : listed_words(names)) {
+      if (options.has(name)) printer.warn({{name + " is ignored in a simulated cluster"}});
+    }
+  }
   if (options.test_count > 1) {
     options.series.runs = options.test_count;
     options.until_failure = true;
