@@ -52,7 +52,7 @@ TEST(Check, OptionsSettleWhatTheRecordLeavesOpen) {
                   R"({"type": "ok", "process": 0, "f": "transfer", "k": 7, )"
                   R"("v": {"from": 0, "to": 1, "amount": 3}})"
                   R"({"type": "ok", "process": 0, "f": "read", "k": 7, "v": {"0": -2, "1": 4}})");
-  EXPECT_EQ(ordain({"check", bank, "--html", folder.file("page.html", "")}).status, 4);
+  EXPECT_EQ(ordain({"check", bank, "--report", folder.file("page.html", "")}).status, 4);
   EXPECT_EQ(
       ordain({"check", bank, "--value-field", "v", "--initial", R"({"0": 1, "1": 1})"}).status, 1);
   EXPECT_EQ(ordain({"check", bank, "--value-field", "v", "--key-field", "k", "--initial-by-key",

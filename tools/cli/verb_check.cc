@@ -15,6 +15,7 @@
 #include "sim/check/workload/workload.h"
 #include "sim/run/export/event_text.h"
 #include "tools/cli/options.h"
+#include "tools/cli/options/ignored_options.h"
 #include "tools/cli/reports/check_report.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/subcommands.h"
@@ -42,7 +43,6 @@ struct CheckCommand : Command {
   std::string keys;
   std::string nil;
   std::string html;
-  std::string html_option = "--report";  // as typed
   std::string max_memory = "1GB";
   uint64_t max_steps = 200'000'000;
   unsigned jobs = 1;
@@ -170,9 +170,7 @@ std::string summary_of_checks(const HistoryFiles& found, const FilesByStatus& fi
 // Checks one file after another, and goes on after a bad one. The status is the first of 3, 1, 2
 // and 4 that any file has, or else 0.
 Report check_many(const Job& job, const CheckCommand& arguments) {
-  if (!arguments.html.empty())
-    throw InputError("", Problem{arguments.html_option, "an HTML report covers only one history",
-                                 "", "check them without this option, then one file with it"});
+  refuse_options(arguments, "--report", "on several histories", "check only one history with it");
   CheckRequest options = request_of(arguments);
   options.explain = job.output.json();
   const HistoryFiles found = find_history_files(arguments.histories);
@@ -195,7 +193,7 @@ class CheckJob : public JobOf<CheckCommand> {
 
  private:
   Report check_one() {
-    if (!command.html.empty()) page_.emplace(command.html_option, command.html);
+    if (!command.html.empty()) page_.emplace("--report", command.html);
     const CheckRequest request =
         with_history(request_of(command), command.histories.front(), command);
     const CheckResult result = timed_check(request);
@@ -292,10 +290,6 @@ void add_check_verb(Parser& parser) {
   verb.add_option("--report", command.html,
                   "write an HTML report with a timeline and the explanation")
       ->option_text("FILE");
-  verb.add_option("--html", command.html)
-      ->each([&typed = command.html_option](const std::string&) { typed = "--html"; })
-      ->excludes("--report")
-      ->group("");
   verb.add_option("--jobs,-j", command.jobs,
                   "keys to check in parallel; does not change the result")
       ->option_text("N")

@@ -1,4 +1,4 @@
-// The page of `ordain check --html`: the verdict, why, and what lies around it.
+// The page of `ordain check --report`: the verdict, why, and what lies around it.
 #pragma once
 
 #include <string>

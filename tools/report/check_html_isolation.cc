@@ -1,4 +1,4 @@
-// The transactions' part of the page of `ordain check --html`.
+// The transactions' part of the page of `ordain check --report`.
 #include <algorithm>
 #include <iterator>
 #include <map>

@@ -1,4 +1,4 @@
-// The page of `ordain check --html`: what it must say, and that nothing of a history is markup.
+// The page of `ordain check --report`: what it must say, and that nothing of a history is markup.
 #include "tools/report/check_html.h"
 
 #include <gtest/gtest.h>

@@ -61,7 +61,7 @@ case_folders() {
   grep -q '^error: empty: .*no history' stderr
 }
 
-# A wrong option is reported once, and --html with several files is refused before anything is
+# A wrong option is reported once, and --report with several files is refused before anything is
 # written.
 case_bad_options() {
   h=$SCENARIOS/../tests/histories
@@ -69,7 +69,7 @@ case_bad_options() {
     exits 2 "$ORDAIN" check "$h"/holds_{jepsen.log,independent.edn} "$option" nonsense
     [[ ! -s stdout && $(grep -c -- "$option" stderr) == 1 ]]
   done
-  exits 2 "$ORDAIN" check "$h"/holds_{jepsen.log,independent.edn} --html page.html
+  exits 2 "$ORDAIN" check "$h"/holds_{jepsen.log,independent.edn} --report page.html
   [[ ! -e page.html ]]
 }
 

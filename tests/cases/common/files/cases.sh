@@ -4,10 +4,10 @@
 # check refuses to write its page over the history that it reads.
 case_html_onto_history() {
   before=$(cksum <stale_read.edn)
-  exits 0,1,2 "$ORDAIN" check stale_read.edn --html stale_read.edn
+  exits 0,1,2 "$ORDAIN" check stale_read.edn --report stale_read.edn
   test "$(cksum <stale_read.edn)" = "$before" || fail 'stale_read.edn was overwritten'
   ((status == 2))
-  or_refused 'stale_read.edn|--html'
+  or_refused 'stale_read.edn|--report'
 }
 
 # replay refuses to write its page over the repro that it reads, however the path is spelled.

@@ -37,7 +37,7 @@ case_other_inputs() {
     --set /config/given=@words.txt --save-repro words.txt
   test "$(<words.txt)" = 'a b'
   # shellcheck disable=SC2094  # the mistake that Ordain must refuse
-  refused 'input' check - --html stale_read.edn <stale_read.edn
+  refused 'input' check - --report stale_read.edn <stale_read.edn
   cmp stale_read.edn before
   exits 0 "$ORDAIN" fuzz ping.json --runs 1 --shard 0/1 --report r/
   refused 'replace an input' merge r --junit r/shard-0-of-1
@@ -125,7 +125,7 @@ case_closed_pipe() {
   unread() { "$ORDAIN" "$@" >&3 2>&3 || (($? == 1)) || fail "$*"; }
   unread run ping.json -v --save-repro r.json --trace /dev/stdout --trace-format ndjson
   unread replay r.json -v --trace t.ndjson
-  unread check stale_read.edn --html h.html
+  unread check stale_read.edn --report h.html
   unread fuzz ping.json --runs 2 --junit f.xml
   unread live ping.json -v --trace live.ndjson
   for file in r.json t.ndjson h.html f.xml live.ndjson; do test -s $file; done
