@@ -24,6 +24,7 @@
 #include "tools/cli/reports/json_report.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/subcommands.h"
+#include "tools/files/file_kinds.h"
 #include "tools/files/launchers.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/report_folder.h"
@@ -78,11 +79,6 @@ uint64_t default_run_memory(unsigned jobs) {
   constexpr uint64_t kLeastMb = 64;
   const uint64_t share = platform::memory_limit().value_or(UINT64_MAX) / 8 * 7 / jobs;
   return std::clamp(share >> 20, kLeastMb, WorkerLimits{}.memory >> 20) << 20;
-}
-
-bool names_html_file(const std::string& path) {
-  const std::string name = lower_case(path);
-  return name.ends_with(".html") || name.ends_with(".htm");
 }
 
 void FuzzJob::settle_options() {
@@ -197,18 +193,16 @@ Report shard_report(const Job& job, const api::FuzzOutcome& result, const Campai
 // Some CI systems set a launcher's variables in every job, so those of a single task do not make a
 // shard of a command that seems to ask for JSON or XML.
 void require_shard(const FuzzCommand& command) {
-  const std::string& report = command.campaign.report;
-  const std::string advice = report.ends_with(".json")  ? "for JSON, use --format json"
-                             : report.ends_with(".xml") ? "for JUnit XML, use --junit FILE"
-                                                        : "";
+  Problem problem = not_html_problem(command.campaign.report);
   const auto is_parallel = [](const Launcher& launcher) { return launcher.numbering.count != 1; };
   const std::vector<Launcher> launchers = find_launchers();
-  if (advice.empty() ? !launchers.empty() : std::ranges::any_of(launchers, is_parallel)) return;
-  throw InputError(
-      "--report",
-      Problem{"", "\"" + report + "\" is no HTML file, and this command is no shard",
-              "expected FILE.html, or --shard K/N for a report that `merge` reads",
-              advice.empty() ? "--out FOLDER chooses where the repros are saved" : advice});
+  if (problem.suggestion.empty() ? !launchers.empty() : std::ranges::any_of(launchers, is_parallel))
+    return;
+  problem.message += ", and this command is no shard";
+  problem.allowed += ", or --shard K/N for a report that `merge` reads";
+  if (problem.suggestion.empty())
+    problem.suggestion = "--out FOLDER chooses where the repros are saved";
+  throw InputError("--report", problem);
 }
 
 void FuzzJob::load_shard() {

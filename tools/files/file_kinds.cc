@@ -6,7 +6,7 @@
 #include <fstream>
 #include <string_view>
 
-#include "sim/base/error.h"
+#include "sim/base/strings.h"
 #include "tools/files/path_claims.h"
 
 namespace ordain {
@@ -92,6 +92,19 @@ void require_kind_of_option(const std::string& option, const std::string& path) 
     if (lists_word(kKindEntries[i].options, option))
       require_kind(option, path, static_cast<FileKind>(i));
   }
+}
+
+bool names_html_file(const std::string& path) {
+  const std::string name = lower_case(path);
+  return name.ends_with(".html") || name.ends_with(".htm");
+}
+
+Problem not_html_problem(const std::string& path) {
+  return {"", "\"" + path + "\" is no HTML file", "expected FILE.html",
+          path.ends_with(".json") ? "for JSON, use --format json"
+          : path.ends_with(".xml")
+              ? "`run`, `test`, `fuzz` and `merge` write JUnit XML with --junit FILE"
+              : ""};
 }
 
 Value peek_json(const std::string& path) {

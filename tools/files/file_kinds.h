@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string>
 
+#include "sim/base/error.h"
 #include "sim/scenario/json_reader.h"
 
 namespace ordain {
@@ -26,6 +27,10 @@ enum class FileKind : uint8_t {
 void require_kind(const std::string& option, const std::string& path, FileKind kind);
 // Does the same for the kind that the option writes. `--out` has several, so it is not checked.
 void require_kind_of_option(const std::string& option, const std::string& path);
+
+bool names_html_file(const std::string& path);
+// Returns why --report does not write a page under another name.
+Problem not_html_problem(const std::string& path);
 
 // Returns a regular file's JSON, or null. The file does not become an input (path_claims.h).
 Value peek_json(const std::string& path);

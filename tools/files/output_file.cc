@@ -42,6 +42,8 @@ OutputFile::OutputFile(std::string option, std::string path, std::string replace
   // A read-only file is not replaced.
   if (exists && ::access(path_.c_str(), W_OK) != 0 && errno != ENOENT) fail();
   if (exists && !fs::equivalent(path_, replaceable_, none)) require_kind_of_option(option_, path_);
+  if (option_ == "--report" && !names_html_file(path_))
+    throw InputError(option_, not_html_problem(path_));
   target_ = resolved_path(path_).string();
   // Commands in several containers may share both a folder and a process id.
   constexpr unsigned kNames = 10'000'000;

@@ -98,6 +98,20 @@ case_ignored_options() {
 ROWS
 }
 
+# No subcommand writes the HTML of --report into a file that is named for another format.
+case_report_is_html() {
+  exits 0 "$ORDAIN" run ping/corrupted -q --save-repro r.json
+  exits 0 "$ORDAIN" fuzz ping/happy --runs 1 --shard 0/1 --report shards/
+  for line in 'run ping/happy' 'run ping/happy --sweep nodes=2,3' 'replay r.json' 'shrink r.json' \
+    'test -w echo --bin /bin/false' 'fuzz ping/happy' 'merge shards' 'explore raft' \
+    'live ping/happy' "check $SCENARIOS/../tests/histories/holds_independent.edn"; do
+    read -ra argv <<<"$line"
+    exits 2 "$ORDAIN" "${argv[@]}" --report x.xml
+    grep -q 'no HTML file.*--junit' stderr || fail "$line: $(cat stderr)"
+    test ! -e x.xml
+  done
+}
+
 # Maelstrom's options are accepted even where they change nothing.
 case_options_of_maelstrom() {
   exits 1 "$ORDAIN" test -w echo --bin /bin/false --no-shrink --no-store --nemesis-interval 5 \
