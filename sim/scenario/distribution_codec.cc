@@ -128,9 +128,8 @@ void Codec<Distribution>::read(const At& at, Distribution& out, const Limits&, R
   if (kind == "exponential") return read_exponential(inner, out, reading);
   if (kind == "bimodal") return read_bimodal(inner, out, reading);
   if (kind == "table") return read_rows(inner, out, reading);
-  detail::UnknownKey{at.value.keys[0], kinds()}.report(
-      at, "unknown distribution " + describe(Value::string(kind)),
-      with_example("distribution", at.value, "one of: " + join(kinds(), ", ")), reading);
+  refuse_key(at, at.value.keys[0], kinds(), "unknown distribution " + describe(Value::string(kind)),
+             with_example("distribution", at.value, "one of: " + join(kinds(), ", ")), reading);
 }
 
 Value Codec<Distribution>::write(const Distribution& value) {

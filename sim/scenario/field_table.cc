@@ -124,16 +124,14 @@ void AnyTable::check_keys(const At& at, const std::vector<std::string>& others,
   if (std::all_of(at.value.keys.begin(), at.value.keys.end(), is_known)) return;
   std::vector<std::string> known = keys();
   known.insert(known.end(), others.begin(), others.end());
-  bool is_first = true;  // the example and the keys are shown once for each object
+  std::string allowed =  // it is shown once for each object
+      known.empty() ? "it has no keys"
+                    : with_example(*this, at.value, "keys: " + join(known, ", "));
   for (const Key& key : at.value.keys) {
     if (is_known(key)) continue;
-    std::string allowed;
-    if (std::exchange(is_first, false)) {
-      allowed = known.empty() ? "it has no keys"
-                              : with_example(*this, at.value, "keys: " + join(known, ", "));
-    }
-    detail::UnknownKey{key, known}.report(at, "unknown key " + describe(Value::string(key.name)),
-                                          std::move(allowed), reading);
+    if (refuse_key(at, key, known, "unknown key " + describe(Value::string(key.name)), allowed,
+                   reading))
+      allowed.clear();
   }
 }
 

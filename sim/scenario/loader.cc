@@ -68,7 +68,7 @@ class Loader {
       read_explore();
       if (reading_.clean()) check_drawn_actions(out_, registry_, reading_);
     }
-    if (!reading_.clean()) throw ScenarioError(out_.source, reading_);
+    if (!reading_.clean()) throw ScenarioError(out_.source, reading_.problems());
     if (top_.disturbed) make_workload(out_, registry_);
   }
 

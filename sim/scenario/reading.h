@@ -30,7 +30,6 @@ std::string allowed_nodes(const Groups& nodes);  // "n1 to n5, c1 to c3"
 
 namespace detail {
 class ServerWords;  // server_words.h
-struct UnknownKey;  // key_advice.h
 }  // namespace detail
 
 class Reading {
@@ -71,7 +70,6 @@ class Reading {
 
  private:
   friend class detail::ServerWords;
-  friend struct detail::UnknownKey;
 
   void note(const At& at, std::string message, std::string suggestion, std::vector<Problem>& to);
 
@@ -84,7 +82,6 @@ class Reading {
   std::vector<std::string> options_, option_names_;
   std::vector<Located> problems_;
   std::vector<Problem> warnings_, mistakes_;
-  std::vector<std::shared_ptr<const detail::UnknownKey>> unknown_keys_;
   size_t unlisted_ = 0;
   Groups nodes_;
   std::shared_ptr<detail::ServerWords> server_words_;  // null outside a story's entry

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "sim/scenario/json_reader.h"
-#include "sim/scenario/key_advice.h"
 #include "sim/scenario/request/request.h"
 
 namespace ordain {
@@ -25,8 +24,7 @@ Scenario read_scenario(Value tree, const std::string& source, const Registry& re
 
 Scenario load_scenario(std::string_view text, const std::string& source, const Registry& registry,
                        const std::vector<std::string>& settings, InputSource* files) {
-  return resolve_with_advice(read_json(text, source), source, registry, {parse_settings(settings)},
-                             files);
+  return read_scenario(read_json(text, source), source, registry, settings, files);
 }
 
 std::string write_scenario(const Value& tree) { return write_value(tree); }

@@ -4,7 +4,6 @@
 #include "sim/run/engine_version.h"
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/json_reader.h"
-#include "sim/scenario/key_advice.h"
 #include "sim/scenario/request/request.h"
 
 namespace ordain::explorer {
@@ -70,7 +69,7 @@ void write_validated(const std::string& scenario, const Registry& registry, std:
   try {
     const std::string source = "scenario.json";
     const Scenario loaded =
-        resolve_with_advice(read_json(scenario, source), source, registry, {}, nullptr, &problems);
+        resolve_request(read_json(scenario, source), source, registry, {}, nullptr, &problems);
     for (const auto& found : {scenario_mistakes(loaded), scenario_warnings(loaded)})
       problems.insert(problems.end(), found.begin(), found.end());
   } catch (const InputError& error) {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/strings.h"
-#include "sim/scenario/key_advice.h"
+#include "sim/base/text.h"
 #include "sim/scenario/scenario_text.h"
 #include "sim/scenario/standard_form.h"
 #include "sim/scenario/systems.h"
@@ -99,20 +99,14 @@ bool resolve(TreeSetting& setting, const Protocol* protocol, const Registry& reg
   return !matches.empty() || follow("/config");
 }
 
-// Suggests a name with which the setting adds no error to the tree, or else a valid setting.
-std::string advice_for(const TreeSetting& unknown, const Value& tree, const Protocol* protocol,
-                       const Registry& registry) {
+// Suggests the nearest name, or else a valid setting.
+std::string advice_for(const std::string& unknown, const Protocol* protocol) {
   std::vector<std::string> known = setting_names(protocol);
   for (const std::string& full : setting_names(protocol)) {
     const std::string last = full.substr(full.rfind('.') + 1);
     if (outermost_matches(last, protocol).size() == 1) known.push_back(last);
   }
-  for (const std::string& name : likely_spellings(unknown.pointer, known)) {
-    TreeSetting trial{name, unknown.value};
-    if (resolve(trial, protocol, registry) &&
-        load_errors(tree, registry, {{trial}}) == load_errors(tree, registry, {}))
-      return "did you mean " + to_json(name) + "?";
-  }
+  if (std::string meant = did_you_mean(unknown, known); !meant.empty()) return meant;
   std::string out = "for example: --set network.loss=5%";
   if (protocol != nullptr && protocol->config)
     out += "; `ordain list " + protocol->name + " settings` lists the system's keys";
@@ -139,10 +133,10 @@ SettingList resolve_setting_names(SettingList settings, const Value& tree,
     if (setting.pointer.starts_with('/')) continue;
     const Protocol* protocol = setting_lookup::protocol_after(settings, tree, registry);
     if (setting_lookup::resolve(setting, protocol, registry)) continue;
-    throw InputError("", Problem{setting.option + " " + shortened(setting.typed, 80),
-                                 "unknown key " + describe(Value::string(setting.pointer)), "",
-                                 setting_lookup::advice_for(setting, tree, protocol, registry), 0,
-                                 setting.option});
+    throw InputError(
+        "", Problem{setting.option + " " + shortened(setting.typed, 80),
+                    "unknown key " + describe(Value::string(setting.pointer)), "",
+                    setting_lookup::advice_for(setting.pointer, protocol), 0, setting.option});
   }
   return settings;
 }

@@ -232,8 +232,8 @@ void bind_pattern_nodes(std::vector<Target>& targets, const Binding& binding) {
 StoryPattern read_expected_state(const At& at, const StoryContext& context, Reading& reading) {
   for (const Key& key : at.value.keys) {
     if (key.name == "state" || key.name == "node") continue;
-    detail::UnknownKey{key, {"node"}}.report(
-        at, "a pattern of states has no key " + describe(Value::string(key.name)),
+    refuse_key(
+        at, key, {"node"}, "a pattern of states has no key " + describe(Value::string(key.name)),
         R"(keys: state, node; for example: {"state": {FIELD: VALUE}, "node": "n1"})", reading);
   }
   StoryPattern out;

@@ -281,9 +281,8 @@ class EntryListReader {
     known.insert(known.end(), {"at", "when", "after", "name"});
     for (const Key& key : at.value.keys) {
       if (is_listed(key.name, known)) continue;
-      detail::UnknownKey{key, known}.report(
-          at, known.front() + " has no key " + describe(Value::string(key.name)),
-          "keys: " + join({known.begin() + 1, known.end()}, ", "), reading_);
+      refuse_key(at, key, known, known.front() + " has no key " + describe(Value::string(key.name)),
+                 "keys: " + join({known.begin() + 1, known.end()}, ", "), reading_);
     }
   }
 
@@ -295,8 +294,8 @@ class EntryListReader {
       std::vector<std::string> names = story_table()->keys();
       for (const Field& field : fault_table()->fields()) names.push_back(field.key);
       for (const auto& action : actions_) names.insert(names.begin(), action->name);
-      detail::UnknownKey{key, names}.report(
-          at, "unknown action " + describe(Value::string(key.name)), known_actions(), reading_);
+      refuse_key(at, key, names, "unknown action " + describe(Value::string(key.name)),
+                 known_actions(), reading_);
       return false;
     }
     return true;

@@ -27,8 +27,9 @@ void refuse_field(const At& object, size_t index, const StateType& type,
   if (hint.empty() && reading.count() < kMostHints) hint = nested_spelling(type, key.name);
   const std::string text = owner + " has no field " + quoted;
   const std::string allowed = known.empty() ? "it has no fields" : "one of: " + join(known, ", ");
-  if (hint.empty()) return detail::UnknownKey{key, known}.report(object, text, allowed, reading);
-  reading.problem(key.place, object.pointer(), text, allowed, "write " + hint);
+  if (!hint.empty())
+    return reading.problem(key.place, object.pointer(), text, allowed, "write " + hint);
+  refuse_key(object, key, known, text, allowed, reading);
 }
 
 std::string nested_spelling(const StateType& type, const std::string& name, uint32_t depth) {

@@ -268,10 +268,9 @@ Scenario GivenInputs::load_tree(Value tree, const std::string& path,
     Source source(*this, tree, path, kind, resolved.settings);
     restore_table_headers(tree, registry_, source);
     try {
-      out = resolve_with_advice(tree, path, registry_, resolved, &source, &warnings);
+      out = resolve_request(tree, path, registry_, resolved, &source, &warnings);
     } catch (ScenarioError& error) {
-      if (kind == Source::Kind::scenario &&
-          (request.settings.empty() || !load_errors(tree, registry_, {}, &source).empty()))
+      if (kind == Source::Kind::scenario)
         error.guide = scenario_guide(tree, error.problems(), registry_);
       throw;
     }

@@ -165,7 +165,7 @@ std::string scenario_guide(const Value& tree, const std::vector<Problem>& proble
   if (protocol == nullptr || all_actions(*protocol).empty()) return "";
   std::string list;
   for (const Problem& problem : problems) {
-    if (!problem.suggestion.empty()) continue;
+    if (!problem.suggestion.empty() || !problem.option.empty()) continue;
     list = list_guide(system, registry);
     const std::string& place = problem.place;
     const std::string pointer = place.substr(std::min(place.find('/'), place.size()));

@@ -8,7 +8,7 @@ advises() {
 
 only_lists() {
   advises "$@"
-  ! grep -E 'did you mean|; write |; move it ' stderr || fail "${*:2} gets a guess"
+  ! grep -E 'did you mean|; write ' stderr || fail "${*:2} gets a guess"
 }
 
 story() { echo "{\"protocol\": \"$1\", \"nodes\": 4, \"events\": [$2]${3:+, $3}}" >s.json; }
@@ -54,13 +54,6 @@ case_where_to_go() { # slow
   advises '"--version"' version
 }
 
-# Each trial loads the whole file, so a large file gets advice for only one key.
-case_trials_of_a_large_file() {
-  story raft "$(printf '{"wait": "1ms"}, %.0s' {1..3000})"'{"wait": "1s"}' '"sed": 1, "abot": "x"'
-  advises 'unknown key "abot"' validate s.json
-  test "$(grep -c 'did you mean' stderr)" = 1
-}
-
 # On a terminal, the valid story must not scroll the error away.
 case_error_stays_in_view() {
   story raft '{"banana": 1}'
@@ -84,7 +77,7 @@ case_nothing_invented() {
   advises 'with "put"' run s.json
 }
 
-# A key gets advice only if that removes its error, also beside other errors.
+# A key that resembles no missing one gets no guess, also beside other errors.
 case_no_guessed_key() {
   story paxos '{"propose": "a", "node": "n1"}' '"checks": []'
   only_lists 'keys: to' run s.json
@@ -94,7 +87,7 @@ case_no_guessed_key() {
   story 2pc '{"vote": "n2"}'
   only_lists '{"vote_no": "n2"}' fuzz s.json
   story hashing '{"putt": {"x": 1}}, {"join": "n5"}' '"vnodes": 8'
-  advises 'move it into "config"' validate s.json
+  advises 'goes into "config"' validate s.json
   grep -q 'did you mean "put"' stderr
   grep -q '"nodes": 5' stderr
 }
@@ -102,7 +95,7 @@ case_no_guessed_key() {
 # An error in a condition or a fault says what to write instead.
 case_conditions() {
   story raft '{"expect": {"fact": "elected", "term": 1}}'
-  advises 'move it into "where"' run s.json
+  advises 'goes into "where"' run s.json
   for text in '"fact": "elected", "where": {"term": ">=1"}' '"state": {"current_term": ">=1"}'; do
     story raft "{\"expect\": {$text}}"
     advises '{">=": VALUE}' run s.json

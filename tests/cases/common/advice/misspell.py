@@ -2,13 +2,11 @@
 
     misspell.py PROGRAM commands|keys COUNT [SEED]
 
-A third of the inputs also get another value, which may not fit. No suggestion may be refused, and
-most plain misspellings must get one.
+Most misspellings must get a suggestion, and hardly any suggestion may be refused.
 """
 import json
 import random
 import re
-import shlex
 import string
 import subprocess
 import sys
@@ -26,7 +24,6 @@ COMMANDS = [
     "list faults --long --format json",
 ]
 SYSTEMS = ["raft", "paxos", "2pc", "3pc", "hashing", "sharding", "mapreduce", "spark"]
-VALUES = ["banana", 2, "30ms", True, ["n1"], {"x": 1}]
 ENTRIES = [{"partition": {"isolate": "n2"}, "for": "1s"}, {"wait": "1s"},
            {"link": {"from": "n1", "loss": "5%"}, "after": "10ms"}]
 RAFT_ENTRIES = [{"expect": {"fact": "elected", "where": {"term": 1}}, "timeout": "1s"},
@@ -46,22 +43,16 @@ def misspelled(word, rng):
                        start + end[:1] + word[at] + end[1:]])
 
 
-def misspell_command(rng, changes_value):
+def misspell_command(rng):
     """Returns the error, and that of the advice; None if there is no advice."""
     line = rng.choice(COMMANDS)
     word = rng.choice(list(re.finditer(r"^\w+|(?<=--)[\w-]+|\w+(?==)", line)))
     start, end = line[:word.start()], line[word.end():]
-    if changes_value and start:
-        end = re.sub(r"^([ =])[^- ]\S*", rf"\g<1>{rng.choice(VALUES[:3])}", end)
     error = ordain(*(start + misspelled(word[0], rng) + end).split())
     if found := re.search(r'unknown (?:option|key|subcommand) .*mean "(?:--)?(.*)"\?', error):
         if "." in found[1]:
             start = re.sub(r"\S*$", "", start)
         return error, ordain(*(start + found[1] + end).split())
-    if found := re.search(r"unknown option .*; write (.*)", error):
-        return error, ordain(*shlex.split(start[:-2] + found[1] + re.sub(r"^ [^-]\S*", "", end)))
-    if found := re.search(r"did you mean `ordain (.*)`", error):
-        return error, ordain(*shlex.split(found[1]))
     return error, None
 
 
@@ -73,7 +64,7 @@ def members(value):
         yield from members(item)
 
 
-def misspell_key(rng, changes_value):
+def misspell_key(rng):
     system = rng.choice(SYSTEMS)
     starter = Path(f"{system}.json")
     if not starter.exists():
@@ -88,14 +79,12 @@ def misspell_key(rng, changes_value):
 
     owner, key = rng.choice(list(members(story)))
     typed, value = misspelled(key, rng), owner.pop(key)
-    owner[typed] = rng.choice(VALUES) if changes_value else value
+    owner[typed] = value
     error = validate()
     about = rf'(?:key|action|field|distribution) "{typed}".*'
     if found := re.search(about + r'did you mean "(\w+)"', error):
         assert found[1] not in owner, error
         owner[found[1]] = owner.pop(typed)
-    elif found := re.search(about + r'move it into "(\w+)"', error):
-        owner.setdefault(found[1], {})[typed] = owner.pop(typed)
     return error, validate() if found else None
 
 
@@ -103,13 +92,12 @@ def main():
     misspell = {"commands": misspell_command, "keys": misspell_key}[sys.argv[2]]
     rng = random.Random(int(sys.argv[4]) if len(sys.argv) > 4 else 1)
     plain = advised = refused = 0
-    for index in range(int(sys.argv[3])):
-        changes_value = index % 3 == 2
-        error, again = misspell(rng, changes_value)
+    for _ in range(int(sys.argv[3])):
+        error, again = misspell(rng)
         if again:
             refused += 1
             print(f"The advice of\n{error}is refused with\n{again}")
-        if error and not changes_value:
+        if error:
             plain += 1
             advised += again is not None
     print(f"{advised} of {plain} misspellings got advice; {refused} suggestions were refused")
