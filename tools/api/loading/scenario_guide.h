@@ -18,15 +18,8 @@ std::string system_in_name(const std::string& word, const Registry& registry);
 std::vector<Problem> with_system_name(std::vector<Problem> problems, const std::string& system,
                                       const Registry& registry);
 
-// Returns a line that names the system's scenario of which `word` may be a spelling, or "".
-std::string similar_scenario_guide(const std::string& word, const std::string& system,
-                                   const Registry& registry);
-
-// Returns a sentence with the system's `list` command, or "" if it does not run by itself.
-std::string list_guide(const std::string& system, const Registry& registry);
-
-// Returns list_guide() for a file, after a valid story if an entry is wrong. Returns "" if each
-// problem has a suggestion.
+// Returns the system's `list` command, after a valid story if an entry is wrong. Returns "" if each
+// problem of the file has a suggestion.
 std::string scenario_guide(const Value& tree, const std::vector<Problem>& problems,
                            const Registry& registry);
 

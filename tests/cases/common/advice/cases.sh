@@ -65,7 +65,7 @@ case_error_stays_in_view() {
 # An error names no server, key or fact that the file cannot have.
 case_nothing_invented() {
   echo '{"protocol": "sharding", "events": [{"leave": "g1"}, {"crash": "g2"}]}' >s.json
-  advises 'n1 is the controller' run s.json
+  advises 'expected a server' run s.json
   ! grep n10000 stderr || fail 'there is no such server'
   echo '{"protocol": "sharding", "groups": 2, "shards": 4}' >s.json
   advises 'use "nodes"' run s.json
@@ -85,7 +85,7 @@ case_no_guessed_key() {
   story paxos '{"expect": {"chosen": "a"}}'
   only_lists 'keys: fact' run s.json
   story 2pc '{"vote": "n2"}'
-  only_lists '{"vote_no": "n2"}' fuzz s.json
+  only_lists vote_no fuzz s.json
   story hashing '{"putt": {"x": 1}}, {"join": "n5"}' '"vnodes": 8'
   advises 'goes into "config"' validate s.json
   grep -q 'did you mean "put"' stderr
@@ -262,14 +262,6 @@ case_offered_roles() {
   done
   story raft '{"crash": "boss"}'
   advises 'leader, follower' run s.json
-}
-
-# A job that is named like a bundled scenario leads to that scenario.
-case_job_is_a_scenario() {
-  story spark '{"submit": "pagerank"}'
-  advises '`ordain run spark/page_rank`' run s.json
-  story spark '{"submit": "banana"}'
-  advises 'takes no list' run s.json
 }
 
 # An error explains the special values and servers that a list of names would not.
