@@ -109,15 +109,6 @@ void add_program_options(CLI::App& verb, ProgramOptions& options) {
       ->option_text("FILE");
 }
 
-void refuse_program_option(CLI::App& verb, const std::string& reason) {
-  for (const char* option : {"--bin", "--cluster"}) {
-    const auto refuse = [option, reason](const std::string&) {
-      throw InputError(option, Problem{"", reason, "", ""});
-    };
-    verb.add_option_function<std::string>(option, refuse)->group("");
-  }
-}
-
 std::vector<std::string> with_program_arguments(const CLI::App& verb,
                                                 const std::vector<std::string>& words) {
   if (verb.get_option_no_throw("--arg") == nullptr) return words;

@@ -34,8 +34,6 @@ struct ProgramOptions {
 void add_bin_options(CLI::App& verb, ProgramOptions& options);      // --bin, --arg and --env
 void add_cluster_options(CLI::App& verb, ProgramOptions& options);  // --cluster and --var
 void add_program_options(CLI::App& verb, ProgramOptions& options);  // both, and --driver
-// Makes --bin and --cluster an error that gives the reason.
-void refuse_program_option(CLI::App& verb, const std::string& reason);
 
 // Rewrites the program's arguments as values of --arg. They are the words after "--", and the words
 // that are neither options nor the subcommand's own files. Without --bin, only the words after "--"

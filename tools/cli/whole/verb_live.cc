@@ -254,7 +254,6 @@ void add_live_verb(Parser& parser) {
   verb.add_option("--as", command.as)->group("");  // a node's own process
   add_run_output_options(verb, command.files);
   verb.remove_option(verb.get_option("--save-repro"));
-  refuse_program_option(verb, kWhyProgramsAreNotLive);
   add_output_options(verb, command.output);
 }
 
