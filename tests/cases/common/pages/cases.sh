@@ -21,8 +21,9 @@ case_page_of_a_program() { # slow
 # replaces another file.
 case_pages_of_a_campaign() { # slow
   fuzz() {
-    exits "$1" "$ORDAIN" fuzz raft/swarm --runs 4 --shrink-replays 30 --shrink-time 1h \
-      --out "a #b" "${@:2}"
+    local budget=(--shrink-replays 30 --shrink-time 1h)
+    [[ $* != *--no-shrink* ]] || budget=()
+    exits "$1" "$ORDAIN" fuzz raft/swarm --runs 4 "${budget[@]}" --out "a #b" "${@:2}"
   }
   fuzz 1 --mutant no_uptodate --jobs 1
   mv "a #b" first

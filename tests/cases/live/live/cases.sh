@@ -8,9 +8,9 @@ case_raft_is_safe_and_replays() { # slow
   exits 0 "$ORDAIN" live "$SCENARIOS/raft/leader_crash.json" --set "$crash" --set /duration=1500ms \
     --set /liveness=false --record recording --format json
   holds "r['violations'] == []"
-  exits 0 "$ORDAIN" replay recording --strict --format json
+  exits 0 "$ORDAIN" replay recording --strict
   cp stdout first
-  exits 0 "$ORDAIN" replay recording --strict --format json
+  exits 0 "$ORDAIN" replay recording --strict
   test -s first
   cmp first stdout
 }
@@ -22,9 +22,9 @@ case_multi_paxos_is_safe_and_replays() { # slow
   exits 0 "$ORDAIN" live "$SCENARIOS/multi_paxos/leader_crash.json" --set "$crash" \
     --set /duration=1500ms --set /liveness=false --record recording --format json
   holds "r['violations'] == []"
-  exits 0 "$ORDAIN" replay recording --strict --format json
+  exits 0 "$ORDAIN" replay recording --strict
   cp stdout first
-  exits 0 "$ORDAIN" replay recording --strict --format json
+  exits 0 "$ORDAIN" replay recording --strict
   test -s first
   cmp first stdout
 }
@@ -36,9 +36,9 @@ case_commit_is_safe_and_replays() { # slow
   exits 0 "$ORDAIN" live "$SCENARIOS/two_phase_commit/happy_path.json" --set "$crash" \
     --set /duration=1500ms --set /liveness=false --record recording --format json
   holds "r['violations'] == []"
-  exits 0 "$ORDAIN" replay recording --strict --format json
+  exits 0 "$ORDAIN" replay recording --strict
   cp stdout first
-  exits 0 "$ORDAIN" replay recording --strict --format json
+  exits 0 "$ORDAIN" replay recording --strict
   test -s first
   cmp first stdout
 }

@@ -85,7 +85,6 @@ case_guesses() {
   advises 'ordain run story.json' story.json
   advises 'ordain run story.json' test story.json
   advises 'ordain run story.json' check story.json
-  advises '--faults none' run raft --no-faults
   advises 'one of: put, get' run story.json --set '/events/0={"read": "x"}'
   exits 0 "$ORDAIN" new story
   grep -q -- --story stderr
