@@ -41,6 +41,14 @@ case_torn_append() { # slow
 }
 
 # auto restarts a server without state if its file does, and a pass names the untried faults.
+# A run needs no duplicate that `--nemesis delay` has only implied.
+case_implied_duplicate() { # slow
+  cp -r "$SCENARIOS/../tests/released/0.8/programs" .
+  local short=(test --cluster programs --var mode=correct --time-limit 3 --no-store)
+  exits 4 "$ORDAIN" "${short[@]}" --nemesis delay,duplicate
+  exits 0 "$ORDAIN" "${short[@]}" --nemesis delay
+}
+
 case_auto() { # slow
   . ./setup.sh
   probe 0 --nemesis auto --runs 4 --format json

@@ -177,7 +177,7 @@ CommandLine TestJob::scenario_command() const {
     if (!command.has(flag)) continue;
     if (flag == "--nemesis" && !scenario_.rules().has(quirk::kills_unlike_maelstrom)) {
       const auto faults = programs::selected_faults(plan_.flags, cluster ? &*cluster : nullptr);
-      if (!faults.all().empty()) out = out.with("--faults", join(faults.exact_words(), ","));
+      out = out.with("--faults", faults.all().empty() ? "none" : join(faults.exact_words(), ","));
       continue;
     }
     for (const std::string& value : command.given.at(flag)) out = out.with(flag, value);
