@@ -18,8 +18,8 @@ Violation failure_with(const std::string& output, ProgramEnd how = ProgramEnd::e
   ProgramOutput end;
   end.end = how;
   end.why_ended = how == ProgramEnd::exited ? "exited with status 1" : "was killed by SIGSEGV";
-  const NodeError error = how == ProgramEnd::running ? reader.overdue(seconds(9))
-                                                     : reader.failed_exit(end, seconds(1));
+  const NodeError error =
+      how == ProgramEnd::running ? reader.overdue(seconds(9)) : reader.failed_exit(end, seconds(1));
   Report report;
   report.violated(error.property(), error.what(), 0, Time{}, kNoNode, error.signature());
   return report.violations().front();
