@@ -40,7 +40,6 @@ case_torn_append() { # slow
   grep -q tearable <(run_of found/*[0-9a-f].json)
 }
 
-# auto restarts a server without state if its file does, and a pass names the untried faults.
 # A run needs no duplicate that `--nemesis delay` has only implied.
 case_implied_duplicate() { # slow
   cp -r "$SCENARIOS/../tests/released/0.8/programs" .
@@ -49,6 +48,7 @@ case_implied_duplicate() { # slow
   exits 0 "$ORDAIN" "${short[@]}" --nemesis delay
 }
 
+# auto restarts a server without state if its file does, and a pass names the untried faults.
 case_auto() { # slow
   . ./setup.sh
   probe 0 --nemesis auto --runs 4 --format json
