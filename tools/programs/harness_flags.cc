@@ -289,8 +289,9 @@ void add_job_faults(Value& tree, const ClusterDefaults& file, Nemesis nemesis) {
 
 // A lone command has no other node, and nothing would restart it, so only stalls and switches can
 // test it. They go on until its time limit, which the nodes get as "recovery".
-void add_command_faults(Value& tree, Nemesis nemesis, const std::string& source) {
-  for (const SelectedFault& fault : nemesis.faults.all()) {
+void add_command_faults(Value& tree, Nemesis nemesis, const FaultSelection& typed,
+                        const std::string& source) {
+  for (const SelectedFault& fault : typed.all()) {
     if (is_listed(fault.word, kFaultsOfCommand)) continue;
     refuse_flag(source, fault.word, "switch, stall, auto or none for a lone command",
                 "to crash the job, declare its result with \"output\" in a cluster file; to test "
@@ -352,9 +353,10 @@ Value cluster_tree(const ClusterDefaults& file, const TestFlags& given) {
   if (!given.nemesis_interval.empty()) warn_of_capped_interval(nemesis);
   nemesis.start = start;
   if (file.is_lone_command()) {
-    add_command_faults(
-        tree, nemesis,
-        given.nemesis.empty() ? "the cluster file's \"nemesis\"" : nemesis.faults.flag());
+    const FaultSelection typed(list_words(flags.nemesis), TestSubject::cluster,
+                               defined_fault_words(file), flags.fault_option);
+    add_command_faults(tree, nemesis, typed,
+                       given.nemesis.empty() ? "the cluster file's \"nemesis\"" : typed.flag());
   } else {
     has_job ? add_job_faults(tree, file, nemesis) : add_nemesis(tree, nemesis);
   }
