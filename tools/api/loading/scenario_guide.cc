@@ -1,5 +1,7 @@
 #include "tools/api/loading/scenario_guide.h"
 
+#include <algorithm>
+
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/scenario/systems.h"
@@ -59,8 +61,9 @@ std::string scenario_guide(const Value& tree, const std::vector<Problem>& proble
     if (story.empty() || !problem.suggestion.empty() || !problem.option.empty()) continue;
     list = "`" + command_of("list") + shell_word(system) +
            "` names the settings, actions, facts and scenarios.";
-    if (problem.place.find(" /events") == std::string::npos)
-      continue;  // other keys' errors have their own examples
+    const std::string& place = problem.place;
+    const std::string pointer = place.substr(std::min(place.find('/'), place.size()));
+    if (!pointer.starts_with("/events")) continue;  // other keys' errors have their own examples
     return "A valid story for " + system + ":\n" +
            replace_all(story, to_json(protocol->name), to_json(system)) + list;
   }
