@@ -91,9 +91,10 @@ TEST(Merge, AShardKnowsItselfByWhatItsJobSays) {
     TemporaryFolder folder;
     ProcessOptions options;
     options.environment = job.variables;
-    const Finished run = ordain({"fuzz", "scenarios/ping/happy.json", "--runs", "1", "--shard",
-                                 job.asked, "--report", folder.path("report")},
-                                options);
+    std::vector<std::string> words{"fuzz",     "scenarios/ping/happy.json", "--runs", "1",
+                                   "--report", folder.path("report")};
+    if (*job.asked != '\0') words.insert(words.end(), {"--shard", job.asked});
+    const Finished run = ordain(words, options);
     const std::string shard = job.shard;
     EXPECT_EQ(run.status, shard.empty() ? 2 : 0) << shard << run.err;
     EXPECT_TRUE(run.out.starts_with(shard.empty() ? "" : "shard " + shard + ": ")) << run.out;

@@ -269,7 +269,7 @@ class Date(Project):
                      "2200-01-01", "2030-01-31T24:00:00", "2030-01-31T12:00:00+01:00"):
             self.assertRegex(flat(self.ordain(f"test --date {date} -- true", 2)),
                              "--date.*such as 2030-01-31")
-        self.assertIn("only to a command", self.ordain("test --date now --bin flaky", 2))
+        self.assertIn("no effect with --bin", self.ordain("test --date now --bin flaky", 2))
         self.write("Procfile", "job: echo 1\n")
         self.write("cluster.json", '{"procfile": "Procfile", "output": ["-"]}')
         self.assertIn("omit --date", flat(self.ordain("test --cluster . --date now", 2)))

@@ -89,7 +89,7 @@ TEST(FirstGuesses, AmbiguousOrConflictingOnesAreRefused) {
   const GuessRows rows{
       {in_fault(R"("at": 0, "crash": 1)"), R"(such as "n1")"},
       {in_fault(R"("at": 0, "crash": "coordinator")"), R"("crash": "reporter")"},
-      {in_fault(R"("at": 0, "time": "1s", "crash": "n1")"), R"("time"; for example: {"at")"},
+      {in_fault(R"("at": 0, "time": "1s", "crash": "n1")"), R"(unknown key "time")"},
       {in_fault(R"("at": "2s", "until": "1s", "crash": "n1")"), R"(unknown key "until")"},
       {in_fault(R"("at": 0, "type": "pause", "crash": "n1")"), R"("type")"},
       {in_fault(R"("at": 0, "loss": "5%", "node": "n1")"), R"("link": {"from")"},

@@ -49,6 +49,7 @@ case_no_silent_option() {
 case_ignored_options() {
   mkdir two
   for name in a b; do exits 0 "$ORDAIN" run ping/corrupted -q --save-repro two/$name.json; done
+  # shellcheck disable=SC2034 # the rows use it
   echo=(-w echo --bin /bin/false)
   while read -r option line; do
     eval "exits 2 \"\$ORDAIN\" $line" </dev/null

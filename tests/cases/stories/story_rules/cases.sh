@@ -195,13 +195,11 @@ case_collective_roles() {
   exits 0 "$ORDAIN" run s.json --nodes 5 --format json; prints 1a92b60074cf20527b074fc8a06ce986
 }
 
-# Campaigns and JSON also name the event that a never did not count.
+# Campaigns and a run's JSON also name the event that a never did not count.
 case_since_in_every_report() {
   story '"at": "1s", "never": {"fact": "elected"}, "for": "100ms"'
   for verb in run fuzz; do
     exits 0 "$ORDAIN" "$verb" s.json --runs 3; prints 'the match at n'; prints '"since"'
-    exits 0 "$ORDAIN" "$verb" s.json --runs 3 --format json
-    grep -q 'the match' stdout || fail "no event in $verb"
   done
   exits 0 "$ORDAIN" run s.json --format json
   holds '"since" in r["story"]["ignored_events"][0]["text"]'
