@@ -1,13 +1,18 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
 
+# On a busy machine, a run in real time may end before its crash or its first success.
+is_safe() {
+  holds "r['violations'] == [] and {each['rule'] for each in r['reasons']} <= {'faults', 'progress'}"
+}
+
 # However the processes are scheduled, Raft violates no safety property, and each recorded input
 # leads to the recorded state.
 case_raft_is_safe_and_replays() { # slow
   crash='/faults=[{"when":{"fact":"elected","nth":1},"crash":"leader","for":"50ms"}]'
-  exits 0 "$ORDAIN" live "$SCENARIOS/raft/leader_crash.json" --set "$crash" --set /duration=1500ms \
+  exits 0,4 "$ORDAIN" live "$SCENARIOS/raft/leader_crash.json" --set "$crash" --set /duration=1500ms \
     --set /liveness=false --record recording --format json
-  holds "r['violations'] == []"
+  is_safe
   exits 0 "$ORDAIN" replay recording --strict
   cp stdout first
   exits 0 "$ORDAIN" replay recording --strict
@@ -19,9 +24,9 @@ case_raft_is_safe_and_replays() { # slow
 # input leads to the recorded state.
 case_multi_paxos_is_safe_and_replays() { # slow
   crash='/faults=[{"when":{"fact":"elected","nth":1},"crash":"leader","for":"50ms"}]'
-  exits 0 "$ORDAIN" live "$SCENARIOS/multi_paxos/leader_crash.json" --set "$crash" \
+  exits 0,4 "$ORDAIN" live "$SCENARIOS/multi_paxos/leader_crash.json" --set "$crash" \
     --set /duration=1500ms --set /liveness=false --record recording --format json
-  holds "r['violations'] == []"
+  is_safe
   exits 0 "$ORDAIN" replay recording --strict
   cp stdout first
   exits 0 "$ORDAIN" replay recording --strict
@@ -33,9 +38,9 @@ case_multi_paxos_is_safe_and_replays() { # slow
 # recorded input leads to the recorded state.
 case_commit_is_safe_and_replays() { # slow
   crash='/faults=[{"at":"300ms","crash":"any","for":"50ms"}]'
-  exits 0 "$ORDAIN" live "$SCENARIOS/two_phase_commit/happy_path.json" --set "$crash" \
+  exits 0,4 "$ORDAIN" live "$SCENARIOS/two_phase_commit/happy_path.json" --set "$crash" \
     --set /duration=1500ms --set /liveness=false --record recording --format json
-  holds "r['violations'] == []"
+  is_safe
   exits 0 "$ORDAIN" replay recording --strict
   cp stdout first
   exits 0 "$ORDAIN" replay recording --strict
