@@ -36,17 +36,19 @@ Warnings intolerance_warnings(const Registry& registry, const FaultSelection& na
 void add_fault_options(CLI::App& verb, std::vector<std::string>& words, FaultOption& given,
                        const std::string& choices) {
   const auto add = [&](FaultOption option, const std::string& about) {
-    const CLI::callback_t take = [&words, &given, option](const CLI::results_t& values) {
+    const CLI::callback_t take = [&verb, &words, &given, option](const CLI::results_t& values) {
+      // CLI11's own message for this would not name a hidden option.
+      if (verb.count("--faults") > 0 && verb.count("--nemesis") > 0)
+        throw InputError("--nemesis", Problem{"", "it excludes --faults", "", "remove it"});
       words = values;
       given = option;
       return true;
     };
     return verb.add_option(flag_of(option), take, about)->take_all()->option_text("KIND,...");
   };
-  CLI::Option* exact =
-      add(FaultOption::faults,
-          "inject only these, such as crash,partition,loss; the kinds are " + choices);
-  add(FaultOption::nemesis, "the same as --faults, in Maelstrom's words")->excludes(exact);
+  add(FaultOption::faults,
+      "inject only these, such as crash,partition,loss; the kinds are " + choices);
+  add(FaultOption::nemesis, "the same as --faults, in Maelstrom's words");
 }
 
 void add_fault_options(CLI::App& verb, ScenarioRequest& request) {

@@ -55,6 +55,7 @@ case_ignored_options() {
     eval "exits 2 \"\$ORDAIN\" $line" </dev/null
     grep -qF -- "error: $option: " stderr || fail "$line: $(cat stderr)"
   done <<'ROWS'
+--nemesis run plain.json --faults pause --nemesis pause
 --trace-clocks run plain.json --trace-clocks
 --trace-clocks run plain.json --trace t.mmd --trace-clocks
 --trace run plain.json --trace t.html --trace-nodes n1
