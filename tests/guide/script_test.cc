@@ -32,11 +32,11 @@ TEST(Script, AVoteSurvivesACrash) {
   ordain::Script script(R"({"name": "vote", "protocol": "raft", "nodes": 3})");
   script.fire("n1", "election");
   script.fire("n3", "election");
-  script.deliver<raft::RequestVote>("n1", "n2");
+  script.deliver<ordain::raft::RequestVote>("n1", "n2");
   script.crash("n2");
   script.restart("n2");
   script.settle({"n2", "n3"});  // delivers all messages between these two
-  EXPECT_EQ(script.state<raft::Server>("n2").voted_for, script.id("n1"));
+  EXPECT_EQ(script.state<ordain::raft::Server>("n2").voted_for, script.id("n1"));
   script.finish();
 }
 
