@@ -451,7 +451,7 @@ class Surroundings(Project):
     def test_bad_input(self):
         for line, text in (
                 ("test --", "a command is required"),
-                ("test --runs 2 go test -run OK", "put -- before a test command"),
+                ("test --runs 2 go test -run OK", "a test command after --"),
                 ("test -- A=1", "names no program"),
                 ("test -- no-such-program", '"no-such-program" was not found'),
                 ("test -- 'sleep 1'", "remove the quotes"),
