@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "protocols/builtin.h"
+#include "sim/base/error.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/fault_account.h"
