@@ -14,10 +14,14 @@ bool refuse_key(const At& object, const Key& key, std::vector<std::string> known
                         : is_listed("config", known) ? R"(a system's setting goes into "config")"
                                                      : nullptr;
   const bool is_long = known.size() > kShortList;
-  if (key.place.line > 0)  // an option may well be meant to replace a key of the file
+  std::string suggestion = reading.suggest(key.name, known);
+  // Only the first errors get a suggestion, so a huge object is not searched for each of its keys.
+  // An option may well be meant to replace a key of the file.
+  if (!suggestion.empty() && key.place.line > 0) {
     std::erase_if(known,
                   [&](const std::string& name) { return object.value.find(name) != nullptr; });
-  std::string suggestion = reading.suggest(key.name, known);
+    suggestion = reading.suggest(key.name, known);
+  }
   if (suggestion.empty() && section != nullptr && !allowed.empty())
     allowed.append("; ").append(section);
   const bool shows_list = suggestion.empty() || !is_long;
