@@ -1,5 +1,5 @@
-// A table from texts to values, as fast as the standard library's hash tables, whose order cannot
-// leak: whoever goes through it sees the keys as they came.
+// A hash table from texts to values. It iterates in insertion order, so no result can depend on
+// the hash function.
 //
 // Open addressing with linear probing, over numbers of entries that lie one behind the other. Keys
 // are copied, each once.
