@@ -10,16 +10,8 @@
 #include <algorithm>
 
 #include "protocols/raft/server.h"
-#include "sim/base/quirks/protocols.h"
 
 namespace ordain::raft {
-namespace {
-
-bool backs_off_compaction(const Config& config) {
-  return !config.broken(Mutant::snap_loop) && !config.rules().has(quirk::snapshot_loops);
-}
-
-}  // namespace
 
 void Server::handle(const InstallSnapshot& request, NodeId from, Ctx& ctx) {
   InstallSnapshotReply reply{current_term, request.last_index, 0, false};
@@ -96,7 +88,7 @@ void Server::send_snapshot(NodeId follower, Ctx& ctx) {
       to.state != Following::snapshot ||
       (to.waiting_for == 0 && to.sending.as<Snapshot>().last_index < log.base_index());
   if (restart) to.send(snapshot);
-  if (restart && backs_off_compaction(ctx.config())) {  // see postpone_compaction()
+  if (restart && !ctx.config().broken(Mutant::snap_loop)) {  // see postpone_compaction()
     if (to.last_snapshot != 0) to.log_allowance = 2 * (last_applied - to.last_snapshot);
     to.last_snapshot = log.base_index();
   }

@@ -17,7 +17,6 @@
 #include <algorithm>
 
 #include "protocols/raft/quorum.h"
-#include "sim/base/quirks/protocols.h"
 
 namespace ordain::raft {
 
@@ -175,12 +174,8 @@ Configuration Server::one_step(const Configuration& wanted) const {
 // An added server may have been a member earlier in this term, with another disk. Replies to the
 // rounds so far say nothing about its log (tikv/raft-rs issue 571).
 void Server::reset_progress(const ServerSet& added, const Ctx& ctx) {
-  const auto& config = ctx.config();
   Progress fresh = fresh_progress(ctx);
-  if (!config.broken(Mutant::ack_before_removal) &&
-      !config.rules().has(quirk::acks_outlive_removal)) {
-    fresh.first_round = round + 1;
-  }
+  if (!ctx.config().broken(Mutant::ack_before_removal)) fresh.first_round = round + 1;
   added.for_each([&](NodeId server) { progress[server.value] = fresh; });
 }
 

@@ -14,7 +14,6 @@
 #include "protocols/raft/submitter.h"
 #include "protocols/raft/tell.h"
 #include "protocols/raft/truth.h"
-#include "sim/base/quirks/protocols.h"
 #include "sim/base/quirks/simulator.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/codec_model.h"
@@ -311,7 +310,6 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   Config config = config_of(plan);
   config.mutants = planted_mutants(mutants(), plan);
   config.machine_mutants = kv::planted_mutants(plan);
-  if (plan.rules().has(quirk::retry_storms)) config.mutants.add(Mutant::retry_storm);
   config.stored_rules = plan.rules();
   const OperatorConfig schedule = operator_config(config, plan.servers, plan.rules());
   kv::ClientConfig clients = kv::client_config(plan);

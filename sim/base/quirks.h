@@ -3,6 +3,7 @@
 // Add a row only if the failure would otherwise not recur, or if the token would give another
 // schedule or another violation. A digest, a fingerprint, a plain seed's run, a false pass and a
 // false alarm get no row, and neither does a system call that was merely unsupported.
+// Nor does a behaviour that a setting or a mutant expresses: see sim/scenario/migration.h.
 //
 // To add one, raise kEngineVersion, append it to kRuleVersions, and describe the old behaviour.
 //

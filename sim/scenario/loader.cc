@@ -19,6 +19,7 @@
 #include "sim/scenario/group_list_reader.h"
 #include "sim/scenario/group_reader.h"
 #include "sim/scenario/key_advice.h"
+#include "sim/scenario/migration.h"
 #include "sim/scenario/reach_reader.h"
 #include "sim/scenario/regions.h"
 #include "sim/scenario/release_number.h"
@@ -69,6 +70,7 @@ class Loader {
       if (reading_.clean()) check_drawn_actions(out_, registry_, reading_);
     }
     if (!reading_.clean()) throw ScenarioError(out_.source, reading_.problems());
+    migrate_scenario(out_, registry_);
     if (top_.disturbed) make_workload(out_, registry_);
   }
 

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/base/strings.h"
 #include "sim/core/mutant.h"
 #include "sim/scenario/protocol.h"
 
@@ -39,9 +40,8 @@ MutantSet<E> planted_mutants(const std::vector<MutantInfo<E, Config>>& table,
                              const ClusterPlan& plan) {
   MutantSet<E> out;
   for (const MutantInfo<E, Config>& info : table) {
-    for (const std::string& name : plan.mutants) {
-      if (name == info.name && info.planting.asked) out.add(*info.planting.asked);
-    }
+    const bool is_on = is_listed(info.name, plan.mutants) || is_listed(info.name, plan.old_bugs);
+    if (is_on && info.planting.asked) out.add(*info.planting.asked);
   }
   return out;
 }

@@ -61,6 +61,9 @@ struct ClusterPlan {
   bool checks_assertions = true;             // of programs; false if "properties" leaves them out
   std::shared_ptr<const StorySpec> story{};  // null without "events"
   uint32_t story_clients = 0;  // the last of `clients`, which issue only the story's operations
+  // The mutants that were bugs of a saved run's engine (migration.h). They are planted too, but
+  // the user has not enabled them, so reports omit them and a run without mutants keeps them.
+  std::vector<std::string> old_bugs{};
 };
 
 struct NamedEntry {

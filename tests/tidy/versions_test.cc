@@ -21,7 +21,7 @@ constexpr const char* kTokenReader = "sim/explore/campaign/seed_token.cc";
 
 const std::vector<VersionSpelling> kVersionSpellings{
     {"before_0_"},
-    {"ended_by("},
+    {"ended_by(", {"sim/scenario/migration.cc"}},
     {"semantics =="},
     {"semantics !="},
     {"engine == \""},

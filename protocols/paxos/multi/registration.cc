@@ -134,7 +134,6 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   Config config = config_of(plan);
   config.mutants = planted_mutants(mutants(), plan);
   config.machine_mutants = kv::planted_mutants(plan);
-  if (plan.rules().has(quirk::retry_storms)) config.mutants.add(Mutant::retry_storm);
   config.stored_rules = plan.rules();
   std::vector<std::unique_ptr<NodeTable>> out;
   add_nodes<Server>(std::move(config), plan.servers, out);

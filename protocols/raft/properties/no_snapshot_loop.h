@@ -4,7 +4,6 @@
 
 #include "protocols/raft/facts.h"
 #include "protocols/raft/properties/setting.h"
-#include "sim/base/quirks/protocols.h"
 #include "sim/check/by_node.h"
 #include "sim/check/hears.h"
 
@@ -21,8 +20,7 @@ struct NoSnapshotLoop
   // follower that falls half a million entries behind.
   static constexpr uint32_t kLoop = 20;
 
-  explicit NoSnapshotLoop(const Setting& setting)
-      : applies(setting.config->snapshot.every > 0 && !setting.rules.has(quirk::snapshot_loops)) {}
+  explicit NoSnapshotLoop(const Setting& setting) : applies(setting.config->snapshot.every > 0) {}
   std::vector<const FactType*> facts() const override {
     if (!applies) return {};
     return Hears::facts();

@@ -8,8 +8,6 @@ namespace ordain::quirk {
 
 // A bank's history is searched for as many steps as a register's.
 inline constexpr Quirk long_bank_search = ended_by("0.10");
-// Raft and Multi-Paxos behave as their mutant retry_storm does.
-inline constexpr Quirk retry_storms = ended_by("0.8");
 // The mutant tp.reader_keeps_locks also votes no on a duplicate Prepare.
 inline constexpr Quirk locking_reader_votes_twice = ended_by("0.11");
 // A site of three-phase commit counts its own Absent as that of another site.
@@ -46,10 +44,6 @@ inline constexpr Quirk unused_disk_counts_as_lost = ended_by("0.8");
 inline constexpr Quirk own_reads_are_forwarded = ended_by("0.8");
 // The leader of a replica group appends a no-op only if its configuration says so.
 inline constexpr Quirk replicas_omit_no_op = ended_by("0.8");
-// Raft behaves as its mutant ack_before_removal does.
-inline constexpr Quirk acks_outlive_removal = ended_by("0.10");
-// Raft behaves as its mutant snap_loop does, and no property objects.
-inline constexpr Quirk snapshot_loops = ended_by("0.10");
 // A user's protocol has `strict_campaigns` and the completion check only if it asks for them, and
 // the latter exempts a story's clients. A malformed history or a misused context ends no run.
 inline constexpr Quirk checks_on_request = ended_by("0.15");

@@ -1,0 +1,30 @@
+#include "sim/scenario/migration.h"
+
+#include "sim/base/rule_versions.h"
+
+namespace ordain {
+namespace {
+
+bool predates(EngineRules rules, std::string_view engine) {
+  return rules.has(quirk::ended_by(engine));
+}
+
+// Each of these mutants is a bug that Raft or Multi-Paxos once had.
+void restore_bugs(ScenarioGroup& group, const Protocol& protocol) {
+  ClusterPlan& plan = group.plan;
+  // The bug of retries is not restored in the log of a replica group.
+  if (predates(plan.rules(), "0.8") && !protocol.role_only)
+    plan.old_bugs = {"rf.retry_storm", "mp.retry_storm"};
+  if (predates(plan.rules(), "0.10")) {
+    plan.old_bugs.insert(plan.old_bugs.end(), {"rx.ack_before_removal", "rx.snap_loop"});
+    std::erase(group.properties, "no_snapshot_loop");  // it would end the run at that bug
+  }
+}
+
+}  // namespace
+
+void migrate_scenario(Scenario& scenario, const Registry& registry) {
+  for (ScenarioGroup& group : scenario.groups) restore_bugs(group, *registry.find(group.protocol));
+}
+
+}  // namespace ordain

@@ -1,0 +1,15 @@
+// Translates what an earlier engine meant by a scenario into today's settings, so that no protocol
+// and no run asks for those rules. An old behaviour that no setting expresses is a quirk instead
+// (sim/base/quirks.h).
+//
+// What is decoded changes, but not the scenario's tree: a seed token hashes it, and a repro that is
+// saved again keeps its "fault_semantics", and so is migrated again.
+#pragma once
+
+#include "sim/scenario/scenario.h"
+
+namespace ordain {
+
+void migrate_scenario(Scenario& scenario, const Registry& registry);
+
+}  // namespace ordain
