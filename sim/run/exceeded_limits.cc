@@ -1,7 +1,6 @@
 #include "sim/run/exceeded_limits.h"
 
 #include "sim/base/over_budget.h"
-#include "sim/base/quirks/simulator.h"
 #include "sim/base/text.h"
 #include "sim/core/harness_failure.h"
 
@@ -48,8 +47,7 @@ RunLimits effective_limits(const RunSpec& spec, uint64_t nodes) {
   RunLimits out = spec.limits;
   if (out.messages > 0) return out;
   // A scenario that sets its own limit on pending events expects many messages.
-  const bool by_nodes =
-      !spec.rules().has(quirk::fixed_message_limit) && out.waiting == RunLimits{}.waiting;
+  const bool by_nodes = out.waiting == RunLimits{}.waiting;
   out.messages = by_nodes ? default_message_limit(nodes) : out.waiting;
   return out;
 }

@@ -25,6 +25,9 @@ void restore_bugs(ScenarioGroup& group, const Protocol& protocol) {
 
 void migrate_scenario(Scenario& scenario, const Registry& registry) {
   for (ScenarioGroup& group : scenario.groups) restore_bugs(group, *registry.find(group.protocol));
+  // The limit on messages in flight did not depend on the number of nodes.
+  if (predates(scenario.rules(), "0.8") && scenario.limits.messages == 0)
+    scenario.limits.messages = scenario.limits.waiting;
 }
 
 }  // namespace ordain

@@ -28,8 +28,6 @@ inline constexpr Quirk fixed_time_scale = ended_by("0.10");
 inline constexpr Quirk settings_are_no_waits = ended_by("0.11");
 // Clients issue no fresh operations after healing, and liveness requires no response.
 inline constexpr Quirk liveness_without_requests = ended_by("0.8");
-// The limit on messages in flight does not depend on the number of nodes.
-inline constexpr Quirk fixed_message_limit = ended_by("0.8");
 // Liveness requires only a write and a read, and a kind of operation need never succeed.
 inline constexpr Quirk liveness_of_writes_and_reads = ended_by("0.10");
 // The default swarm lets no crash interrupt a broadcast.

@@ -22,8 +22,7 @@ TEST(EngineRules, EachReleasedEngineHasItsRules) {
     const EngineRules rules = EngineRules::of_engine(engine);
     EXPECT_EQ(rules.name(), name);
     EXPECT_EQ(rules.has(quirk::faults_end_together), rules.name() == "0.3");
-    EXPECT_EQ(rules.has(quirk::fixed_message_limit),
-              rules.name() == "0.3" || rules.name() == "0.4");
+    EXPECT_EQ(rules.has(quirk::no_aimed_faults), rules.name() == "0.3" || rules.name() == "0.4");
     EXPECT_EQ(rules.has(quirk::long_bank_search), is_earlier_engine(engine, "0.10"));
     EXPECT_EQ(rules.has(quirk::overrides_limit_sampling), is_earlier_engine(engine, "0.11"));
   }
