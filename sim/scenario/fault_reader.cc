@@ -5,7 +5,6 @@
 #include <set>
 
 #include "sim/base/quirks/program_host.h"
-#include "sim/base/quirks/simulator.h"
 #include "sim/base/strings.h"
 #include "sim/disk/file_pattern.h"
 #include "sim/scenario/examples.h"
@@ -14,6 +13,7 @@
 #include "sim/scenario/faults/fault_key.h"
 #include "sim/scenario/faults/fault_parts.h"
 #include "sim/scenario/faults/maintenance_check.h"
+#include "sim/scenario/migration.h"
 #include "sim/scenario/regions.h"
 #include "sim/scenario/story/message_pattern.h"
 #include "sim/scenario/story/server_words.h"
@@ -309,10 +309,9 @@ FaultRule read_rule(const At& at, const FaultContext& context, Reading& reading)
   if (!chosen || reading.count() > before) return rule;
   rule.action = text.what.action;
   const Value& action = *at.value.find(*chosen);
-  if (!context.rules().has(quirk::faults_replace_settings)) {
-    note_named_settings<faults::Link>(action, rule.action);
-    note_named_settings<faults::Disk>(action, rule.action);
-  }
+  note_named_settings<faults::Link>(action, rule.action);
+  note_named_settings<faults::Disk>(action, rule.action);
+  migrate_fault(rule.action, context.rules());
   apply_regions(action, reading.nodes(), rule.action);
   const Target* target = rule.action.target();
   if (target != nullptr && target->kind == TargetKind::nodes && target->nodes.empty()) {

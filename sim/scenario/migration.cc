@@ -1,6 +1,7 @@
 #include "sim/scenario/migration.h"
 
 #include "sim/base/rule_versions.h"
+#include "sim/fault/message_fault.h"
 
 namespace ordain {
 namespace {
@@ -28,6 +29,13 @@ void migrate_scenario(Scenario& scenario, const Registry& registry) {
   // The limit on messages in flight did not depend on the number of nodes.
   if (predates(scenario.rules(), "0.8") && scenario.limits.messages == 0)
     scenario.limits.messages = scenario.limits.waiting;
+}
+
+// A link or disk fault also reset the settings that it did not name.
+void migrate_fault(Action& fault, EngineRules rules) {
+  if (!predates(rules, "0.4") || message_fault(fault) != nullptr) return;
+  if (auto* link = fault.as<faults::Link>()) link->settings = kEverySetting;
+  if (auto* disk = fault.as<faults::Disk>()) disk->settings = kEverySetting;
 }
 
 }  // namespace ordain

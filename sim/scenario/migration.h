@@ -12,4 +12,6 @@ namespace ordain {
 
 void migrate_scenario(Scenario& scenario, const Registry& registry);
 
+void migrate_fault(Action& fault, EngineRules rules);
+
 }  // namespace ordain

@@ -8,8 +8,6 @@ namespace ordain::quirk {
 
 // The end of a fault also ends all others of its kind on that node.
 inline constexpr Quirk faults_end_together = ended_by("0.4");
-// A link or disk fault also resets the settings that it does not name.
-inline constexpr Quirk faults_replace_settings = ended_by("0.4");
 // A hold catches only the messages that are sent during it.
 inline constexpr Quirk hold_misses_messages_in_flight = ended_by("0.4");
 // Messages, timers and disk operations stay delayed after their fault, and after healing.
