@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "sim/base/quirks/scenarios.h"
 #include "sim/base/text.h"
 #include "sim/scenario/examples.h"
+#include "sim/scenario/migration.h"
 #include "sim/scenario/request/requested_mutants.h"
 #include "sim/scenario/standard_form.h"
 #include "sim/scenario/story/story_reader.h"
@@ -233,17 +233,12 @@ void GroupReader::read_mutants() {
 
 // Requires that the plan's configuration was parsed from `config`.
 Value with_story_defaults(Value config, const Protocol& protocol, const ClusterPlan& plan) {
-  const auto is_written = [&](const std::string& key) {
-    if (!plan.rules().has(quirk::stories_ignore_written_defaults))
-      return config.find(key) != nullptr;
-    const Field* field = protocol.config->find(key);
-    SIM_ASSERT(field != nullptr);
-    return write_value(field->write(plan.config.get())) != write_value(field->fallback);
-  };
+  migrate_story_config(config, protocol, plan);
   for (const auto& action : all_actions(protocol)) {
     const Value defaults = action->defaults != nullptr ? action->defaults(plan) : Value();
     for (size_t i = 0; i < defaults.keys.size(); ++i) {
-      if (!is_written(defaults.keys[i].name)) config.set(defaults.keys[i].name, defaults.items[i]);
+      const std::string& key = defaults.keys[i].name;
+      if (config.find(key) == nullptr) config.set(key, defaults.items[i]);
     }
   }
   return config;

@@ -2,6 +2,7 @@
 
 #include "sim/base/rule_versions.h"
 #include "sim/fault/message_fault.h"
+#include "sim/scenario/actions.h"
 
 namespace ordain {
 namespace {
@@ -36,6 +37,20 @@ void migrate_fault(Action& fault, EngineRules rules) {
   if (!predates(rules, "0.4") || message_fault(fault) != nullptr) return;
   if (auto* link = fault.as<faults::Link>()) link->settings = kEverySetting;
   if (auto* disk = fault.as<faults::Disk>()) disk->settings = kEverySetting;
+}
+
+// A story's default replaced a written setting that equalled the protocol's default.
+void migrate_story_config(Value& config, const Protocol& protocol, const ClusterPlan& plan) {
+  if (!predates(plan.rules(), "0.12")) return;
+  for (const auto& action : all_actions(protocol)) {
+    const Value defaults = action->defaults != nullptr ? action->defaults(plan) : Value();
+    for (const Key& key : defaults.keys) {
+      const Field* field = protocol.config->find(key.name);
+      SIM_ASSERT(field != nullptr);
+      if (write_value(field->write(plan.config.get())) == write_value(field->fallback))
+        config.erase(key.name);
+    }
+  }
 }
 
 }  // namespace ordain

@@ -14,4 +14,7 @@ void migrate_scenario(Scenario& scenario, const Registry& registry);
 
 void migrate_fault(Action& fault, EngineRules rules);
 
+// Requires that the plan has a story, and that its configuration was parsed from `config`.
+void migrate_story_config(Value& config, const Protocol& protocol, const ClusterPlan& plan);
+
 }  // namespace ordain

@@ -20,8 +20,6 @@ inline constexpr Quirk process_kills_lose_writes = ended_by("0.11");
 // `test --nemesis` has its own runs, and its `kill` cuts the power, except in a cluster. After a
 // kill, a Maelstrom program gets `topology` again, and none of the messages that came meanwhile.
 inline constexpr Quirk kills_unlike_maelstrom = ended_by("0.15");
-// A story's default replaces a written setting that equals the protocol's default.
-inline constexpr Quirk stories_ignore_written_defaults = ended_by("0.12");
 // In a group with a mutant, the invariants with `needs_simulator` are checked only on request, so
 // they end no run.
 inline constexpr Quirk mutants_hide_fact_checks = ended_by("0.15");
