@@ -11,7 +11,6 @@
 #pragma once
 
 #include "sim/base/quirks/campaigns.h"
-#include "sim/base/quirks/playgrounds.h"
 #include "sim/base/quirks/program_host.h"
 #include "sim/base/quirks/program_tests.h"
 #include "sim/base/quirks/projects.h"

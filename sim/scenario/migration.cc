@@ -3,6 +3,8 @@
 #include "sim/base/rule_versions.h"
 #include "sim/fault/message_fault.h"
 #include "sim/scenario/actions.h"
+#include "sim/scenario/standard_form.h"
+#include "sim/scenario/story/playground.h"
 
 namespace ordain {
 namespace {
@@ -51,6 +53,16 @@ void migrate_story_config(Value& config, const Protocol& protocol, const Cluster
         config.erase(key.name);
     }
   }
+}
+
+// A setting, as in a link of 0.11, selects the playground as it was before it had a spare server.
+// A file that itself has such old rules keeps its spare.
+void migrate_playground(Value& tree, const SettingList& settings) {
+  const auto is_old = [](const Value& each) { return predates(rules_of_tree(each), "0.12"); };
+  if (tree.at_pointer("/playground/spare") == nullptr || is_old(tree)) return;
+  Value changed = tree;
+  apply_setting_list(changed, settings);
+  if (is_old(changed)) tree = without_spare(std::move(tree));
 }
 
 }  // namespace ordain

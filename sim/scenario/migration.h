@@ -6,6 +6,7 @@
 // saved again keeps its "fault_semantics", and so is migrated again.
 #pragma once
 
+#include "sim/scenario/request/setting.h"
 #include "sim/scenario/scenario.h"
 
 namespace ordain {
@@ -16,5 +17,8 @@ void migrate_fault(Action& fault, EngineRules rules);
 
 // Requires that the plan has a story, and that its configuration was parsed from `config`.
 void migrate_story_config(Value& config, const Protocol& protocol, const ClusterPlan& plan);
+
+// This one does edit the tree, before the settings apply: it restores the file as it was released.
+void migrate_playground(Value& tree, const SettingList& settings);
 
 }  // namespace ordain

@@ -2,16 +2,15 @@
 
 #include <algorithm>
 
-#include "sim/base/quirks/playgrounds.h"
 #include "sim/base/quirks/scenarios.h"
 #include "sim/base/text.h"
 #include "sim/scenario/loader.h"
+#include "sim/scenario/migration.h"
 #include "sim/scenario/release_number.h"
 #include "sim/scenario/repro.h"
 #include "sim/scenario/request/requested_faults.h"
 #include "sim/scenario/request/requested_mutants.h"
 #include "sim/scenario/standard_form.h"
-#include "sim/scenario/story/playground.h"
 #include "sim/scenario/swarm/default_swarm.h"
 #include "sim/scenario/swarm/pinned_settings.h"
 #include "sim/scenario/swarm/sampled_overrides.h"
@@ -57,17 +56,6 @@ void keep_old_semantics(Value& tree) {
   }
   if (rules.are_old() || is_playground)
     tree.set("fault_semantics", Value::string(std::string(rules.name())));
-}
-
-// Returns whether a setting, as in a link of 0.11, selects the playground as it was before it had a
-// spare server. A file that itself has such old rules keeps its spare.
-bool predates_spare(const ScenarioRequest& request, const Value& tree) {
-  if (tree.at_pointer("/playground/spare") == nullptr ||
-      rules_of_tree(tree).has(quirk::playground_without_spare))
-    return false;
-  Value changed = tree;
-  apply_setting_list(changed, request.settings);
-  return rules_of_tree(changed).has(quirk::playground_without_spare);
 }
 
 // Only the tokens and resume files of 0.14 and before need --nemesis. Their "kill" cut the power.
@@ -160,7 +148,7 @@ Scenario resolve_request(Value tree, const std::string& source, const Registry& 
     Value* swarm = setting.is_named() ? tree.find("swarm") : nullptr;
     if (swarm != nullptr) pin_setting(*swarm, setting.pointer);
   }
-  if (predates_spare(request, tree)) tree = without_spare(std::move(tree));
+  migrate_playground(tree, request.settings);
   apply_setting_list(tree, request.settings);
   if (!request.settings.empty()) to_standard_form(tree, source, registry, ambiguities);
   for (const TreeSetting& setting : request.settings) {
