@@ -30,13 +30,14 @@ const std::vector<VersionSpelling> kVersionSpellings{
     {"rules() !="},
     // These ask what the format of a saved file could hold.
     {"is_earlier_engine(",
-     {"sim/run/engine_version.h", "sim/scenario/loader.cc", "tools/api/replay_search.cc"}},
+     {"sim/run/engine_version.h", "sim/scenario/loader.cc", "sim/explore/campaign/run_summary.cc",
+      "tools/api/replay_search.cc"}},
     // The readers of files, saved runs and tokens, and the reports.
     {"::of_engine(",
      {"sim/scenario/", kTokenReader, "sim/explore/campaign/campaign_header.h",
       "sim/explore/campaign/run_one.cc", "sim/explore/campaign/shard_report.cc",
-      "sim/explore/campaign/tally.cc", "sim/explore/campaign/system_campaign.cc",
-      "tools/api/with_seed.cc", "tools/api/loading/saved_tables.cc", "tools/files/saved_program.cc",
+      "sim/explore/campaign/system_campaign.cc", "tools/api/with_seed.cc",
+      "tools/api/loading/saved_tables.cc", "tools/files/saved_program.cc",
       "tools/programs/grader/lab/lab.cc", "tools/programs/grader/lab/check_lab_tests.cc"}},
     {".are_old()",
      {"sim/scenario/", kTokenReader, "tools/programs/grader/lab/check_lab_tests.cc", "tools/cli/",

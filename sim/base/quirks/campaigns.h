@@ -9,8 +9,6 @@ namespace ordain::quirk {
 // Clients that do not follow a slower time scale stay active throughout its long runs. Only a seed
 // token depends on this, because a repro holds its expanded swarm.
 inline constexpr Quirk unpaced_clients = ended_by("0.12");
-// --until-failure stops at the first undecided run, so a shard's report has no later runs.
-inline constexpr Quirk undecided_run_ends_search = ended_by("0.12");
 // A livelock is no storm, and a run that exceeds its CPU time ends only its own swarm.
 inline constexpr Quirk unrecognised_livelocks = ended_by("0.14");
 

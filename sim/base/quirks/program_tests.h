@@ -20,8 +20,6 @@ inline constexpr Quirk restart_needs_no_ready_log = ended_by("0.8");
 inline constexpr Quirk unfinished_lines_ignored = ended_by("0.8");
 // A fault during a shared boot takes its choices from the boot's seed.
 inline constexpr Quirk faults_share_boot_seed = ended_by("0.11");
-// --until-failure also stops at a run in which too few operations succeeded.
-inline constexpr Quirk idle_run_ends_search = ended_by("0.11");
 // A scenario without "workload_version": 2 has the first workloads, with no closing operations.
 // With that key, a lab counts those operations as progress.
 inline constexpr Quirk first_workloads = ended_by("0.15");

@@ -3,6 +3,7 @@
 #include <boost/describe/enum_from_string.hpp>
 
 #include "sim/base/error.h"
+#include "sim/check/conclusion/rules.h"
 #include "sim/check/sanitizer_violation.h"
 #include "sim/explore/campaign/account_wire.h"
 #include "sim/explore/campaign/wire.h"
@@ -234,6 +235,10 @@ void read_answer(WireReader& in, Overrides& out) {
   out[site] = in.number();
 }
 
+bool lacks_results(const RunSummary& undecided) {
+  return row_of(undecided.undecided_by).lack == RunLack::results;
+}
+
 std::string encode_summary(const RunSummary& summary) {
   WireWriter out;
   write_learned(out, summary.learned);
@@ -310,6 +315,8 @@ RunSummary decode_summary(std::string_view bytes, std::string_view file_engine) 
   if (!in.at_end()) out.evidence.fault_kinds = in.counts();
   if (!in.at_end()) out.is_storm = in.number() != 0;
   detail::read_remark_evidence(in, out.evidence);
+  out.ended_old_search = out.verdict == Verdict::undecided && !out.engine.empty() &&
+                         is_earlier_engine(out.engine, lacks_results(out) ? "0.11" : "0.12");
   return out;
 }
 

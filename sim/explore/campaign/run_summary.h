@@ -75,6 +75,8 @@ struct RunSummary {
   // It was given up for a message storm. Records before engine 0.13 lack this, so their storms do
   // not end a campaign.
   bool is_storm = false;
+  // Its engine stopped --until-failure at such an undecided run, so its file has no later runs.
+  bool ended_old_search = false;
 
   uint64_t index() const { return learned.index; }
   uint64_t seed() const { return learned.seed; }
@@ -86,6 +88,8 @@ struct RunSummary {
 RunSummary summarize(const Scenario& scenario, const RunResult& result, bool aimed = false);
 
 bool had_faults(const RunSummary& summary);
+// Returns whether the run is undecided because too few operations succeeded.
+bool lacks_results(const RunSummary& undecided);
 
 // Whether the run was too slow, or was a program's and lost its process. That run is undecided.
 inline bool is_unfinished(const RunSummary& summary) {

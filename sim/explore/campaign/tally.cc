@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "sim/base/quirks/campaigns.h"
-#include "sim/base/quirks/program_tests.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/check/conclusion/account_text.h"
@@ -97,10 +95,6 @@ std::string idle_sampled_faults(const Evidence& sum) {
          "; check the time and the trigger, or set /expect/idle_faults=true";
 }
 
-bool lacks_results(const RunSummary& undecided) {
-  return row_of(undecided.undecided_by).lack == RunLack::results;
-}
-
 }  // namespace
 
 bool has_uncounted_faults(const Scenario& scenario) {
@@ -119,10 +113,8 @@ bool has_uncounted_faults(const Scenario& scenario) {
 }
 
 bool ends_search(const RunSummary& failure) {
-  if (failure.verdict != Verdict::undecided) return true;
-  const EngineRules rules = EngineRules::of_engine(failure.engine);
-  if (lacks_results(failure)) return rules.has(quirk::idle_run_ends_search);
-  return is_unfinished(failure) || rules.has(quirk::undecided_run_ends_search);
+  if (failure.verdict != Verdict::undecided || failure.ended_old_search) return true;
+  return is_unfinished(failure) && !lacks_results(failure);
 }
 
 bool is_incidental(const DistinctFailure& failure, const ScenarioOutcome& outcome) {

@@ -59,8 +59,10 @@ TEST(Series, NoKindOfTallyExcusesALimit) {
 TEST(Series, AnIdleRunEndsOnlyTheSearchOfAnEarlierEngine) {
   RunSummary idle = undecided_for(VerdictRule::operations);
   EXPECT_FALSE(ends_search(idle));
+  idle.engine = "0.11";
+  EXPECT_FALSE(ends_search(decode_summary(encode_summary(idle))));
   idle.engine = "0.10";
-  EXPECT_TRUE(ends_search(idle));
+  EXPECT_TRUE(ends_search(decode_summary(encode_summary(idle))));
 }
 
 TEST(Series, AnUndecidedRunEndsTheSearchOnlyIfItDidNotFinish) {
