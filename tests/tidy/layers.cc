@@ -78,6 +78,7 @@ const std::vector<Library>& libraries() {
       {"ordain/", {"tools/", "protocols/libraft/", "protocols/pbft/"}},
       {"raft.h", {"protocols/libraft/c_api.h"}},
       {"nlohmann/", {"sim/scenario/", "sim/explore/", "tools/", "protocols/maelstrom/message.cc"}},
+      {"fmt/", {"tools/report/format.h"}},
       {"xxhash.h", {"sim/base/"}},
       {"utf8.h", {"sim/base/"}},
       {"fnmatch.h", {"sim/program/file_damage.cc", "tools/"}},

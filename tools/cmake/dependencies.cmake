@@ -27,10 +27,12 @@ list(APPEND CMAKE_MODULE_PATH ${CMAKE_CURRENT_LIST_DIR})
 find_package(nlohmann_json 3.10 REQUIRED)
 find_package(CLI11 2.1 REQUIRED)
 find_package(xxHash REQUIRED)
+find_package(fmt 9 REQUIRED)
 find_package(ZLIB REQUIRED)
 find_package(LibArchive REQUIRED)
 # All targets share precompiled headers, so all get the same search path.
-foreach(library Boost::headers nlohmann_json::nlohmann_json CLI11::CLI11 xxHash::headers)
+foreach(library Boost::headers nlohmann_json::nlohmann_json CLI11::CLI11 xxHash::headers
+                fmt::fmt-header-only)
   include_directories(SYSTEM $<TARGET_PROPERTY:${library},INTERFACE_INCLUDE_DIRECTORIES>)
 endforeach()
 include_directories(SYSTEM ${ZLIB_INCLUDE_DIRS} ${LibArchive_INCLUDE_DIRS} ${utfcpp_INCLUDE_DIR})

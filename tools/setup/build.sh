@@ -2,7 +2,7 @@
 # Configures and builds the preset $preset. The caller sets $root and defines say() and need().
 
 library_needs=(cmake ninja-build boost nlohmann-json3-dev libcli11-dev libxxhash-dev libutfcpp-dev
-  zlib1g-dev libarchive-dev nettle-dev)
+  libfmt-dev zlib1g-dev libarchive-dev nettle-dev)
 tests_need=(libgtest-dev libbenchmark-dev)
 # A compiler's heap is large and visited all over: it is faster on huge pages, with a larger cache
 # of free blocks, and when it grows in large steps.

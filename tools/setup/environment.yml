@@ -11,6 +11,7 @@ dependencies:
   - nlohmann_json
   - cli11
   - xxhash
+  - fmt
   - utfcpp
   - zlib
   - libarchive

@@ -36,6 +36,7 @@ available() {
     nlohmann-json3-dev) has_header nlohmann/json.hpp ;;
     libcli11-dev) has_header CLI/CLI.hpp ;;
     libxxhash-dev) has_header xxhash.h ;;
+    libfmt-dev) has_header fmt/format.h ;;
     libutfcpp-dev) has_header utf8.h || has_header utf8cpp/utf8.h ;;
     zlib1g-dev) has_header zlib.h ;;
     libarchive-dev) has_header archive.h ;;

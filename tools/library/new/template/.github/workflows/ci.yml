@@ -19,7 +19,7 @@ jobs:
         run: |
           sudo apt-get update
           sudo apt-get install -y cmake ninja-build libboost-dev nlohmann-json3-dev \
-            libcli11-dev libxxhash-dev libutfcpp-dev zlib1g-dev libarchive-dev libgtest-dev
+            libcli11-dev libxxhash-dev libfmt-dev libutfcpp-dev zlib1g-dev libarchive-dev libgtest-dev
       - name: Get Ordain
         run: |
           git clone "${ORDAIN_GIT:?set this repository variable}" "$RUNNER_TEMP/ordain"
