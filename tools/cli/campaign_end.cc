@@ -8,7 +8,6 @@
 #include "sim/explore/campaign/lost_run.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/reports/failure_report.h"
-#include "tools/cli/reports/result_line.h"
 #include "tools/cli/subcommands.h"
 #include "tools/process/interrupt.h"
 #include "tools/report/pages/failure_page.h"
@@ -50,40 +49,39 @@ CampaignEnd::CampaignEnd(const Job& job, CampaignCommand& command) : job_(job), 
   if (!command.page.empty()) page_.emplace("--report", command.page);
 }
 
-std::string CampaignEnd::resume_row(const api::FuzzOutcome& outcome) const {
-  if (!outcome.campaign.interrupted || !command_.is_resumable) return "";
-  return labelled(job_.palette, "hint",
-                  outcome.options.resume.empty()
-                      ? "A campaign that you start with --resume FILE can be continued later."
-                      : "Run the same command again to continue from " + outcome.options.resume);
+Blocks CampaignEnd::resume_row(const api::FuzzOutcome& outcome) const {
+  if (!outcome.campaign.interrupted || !command_.is_resumable) return {};
+  return row("hint", outcome.options.resume.empty()
+                         ? "A campaign that you start with --resume FILE can be continued later."
+                         : "Run the same command again to continue from " + outcome.options.resume);
 }
 
 Report CampaignEnd::report_on(const api::FuzzOutcome& outcome) {
   const Registry& registry = job_.registry;
-  const Palette& palette = job_.palette;
+
   FuzzReport shown{registry, outcome.scenarios, outcome.campaign, outcome.failures,
                    outcome.options};
   shown.command = &command_;
   shown.runs_earlier_build = job_.runs_earlier_build();
   const std::string index = report::save_index_of_repros(outcome, command_.repros.folder);
   const std::vector<const SavedFailure*> failures = primary_failures(shown);
-  const std::string index_row =
-      !index.empty() && failures.size() > 1 ? labelled_command(palette, "index", index) : "";
-  const auto text = [&] { return fuzz_text(shown, palette) + index_row + resume_row(outcome); };
-  Report out = job_.report(
-      shown.conclusion.status(),
-      {text, [&] { return fuzz_json(shown); }, [&] { return fuzz_quiet_text(shown, palette); }});
+  Document document = fuzz_document(shown);
+  document.blocks += (command_row("index", failures.size() > 1 ? index : "") + resume_row(outcome))
+                         .only_in(Medium::terminal);
+  Report out = job_.report(document, [&](JsonWriter& json) { write_members(json, shown); });
   for (const Problem& warning : outcome.warnings) out.add({{warning.text()}});
 
-  out.add_file(junit_, [&] { return junit_xml(outcome.scenarios, outcome.campaign, registry); });
+  out.add_file(junit_, [this, outcome](const Document&) {
+    return junit_xml(outcome.scenarios, outcome.campaign, job_.registry);
+  });
   if (page_ && failures.size() == 1 && !failures[0]->steps.empty() &&
       !failures[0]->failure.expected && !interrupted()) {
-    out.after.emplace_back([this, only = *failures[0]] {
+    out.saves.emplace_back([this, only = *failures[0]](const Document&) {
       write_failure_page(job_.registry, *page_, api::load(job_.registry, only.repro), only.steps,
                          only.failure.again);
     });
   } else {
-    out.add_file(page_, [&] {
+    out.add_file(page_, [this, outcome](const Document&) {
       return report::index_page(outcome, std::filesystem::absolute(command_.page).parent_path());
     });
   }

@@ -36,7 +36,7 @@ class CampaignEnd {
   Report report_on(const api::FuzzOutcome& outcome);
 
  private:
-  std::string resume_row(const api::FuzzOutcome& outcome) const;
+  Blocks resume_row(const api::FuzzOutcome& outcome) const;
 
   const Job& job_;
   const CampaignCommand& command_;

@@ -15,10 +15,8 @@
 #include "tools/api/seeds.h"
 #include "tools/cli/compare_report.h"
 #include "tools/cli/options/fault_options.h"
-#include "tools/cli/paragraph.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/reports/failed_variant.h"
-#include "tools/cli/reports/result_line.h"
 #include "tools/cli/run_job.h"
 #include "tools/files/typed_command.h"
 
@@ -256,34 +254,23 @@ Report run_comparison(RunJob& job) {
   const std::string summary =
       compared.empty() ? outcome.conclusion.summary
                        : runs_summary(report.scenario, job.seeds(), rows.runs, outcome.conclusion);
-  std::string result = status_line(outcome.status, summary, job.palette);
   std::vector<std::string> notes = compare_notes(report);
-  std::string closing;
-  if (const std::string note = swarm_note(job.loaded()); !note.empty()) {
-    notes.push_back(note);
-    const std::string calm = job.output.json() ? "" : calm_comparison(job);
-    closing = "\n" + labelled(job.palette, "swarm", note) +
-              (calm.empty() ? "" : labelled_command(job.palette, "calm", calm));
+  Blocks blocks;
+  for (const VerdictReason& failure : failures.reasons)
+    blocks += row("first", failure.text) + command_row("reproduce", failure.again);
+  blocks += compare_blocks(report);
+  if (const std::string note = swarm_note(job.loaded()); !note.empty() && !compared.empty())
+    blocks +=
+        row("swarm", note) + command_row("calm", job.output.json() ? "" : calm_comparison(job));
+  if (!compared.empty()) blocks += row("workloads", workloads_note(job));
+  for (const std::string& note : {swarm_note(job.loaded()), workloads_note(job)}) {
+    if (!note.empty()) notes.push_back(note);
   }
-  if (const std::string note = workloads_note(job); !note.empty()) {
-    notes.push_back(note);
-    closing += (closing.empty() ? "\n" : "") + labelled(job.palette, "workloads", note);
-  }
-  for (const VerdictReason& failure : failures.reasons) {
-    result += labelled(job.palette, "first", failure.text) +
-              labelled_command(job.palette, "reproduce", failure.again);
+  for (const VerdictReason& failure : failures.reasons)
     notes.insert(notes.end(), {failure.text, "Reproduce: " + failure.again});
-  }
-  Report out =
-      job.output.format == "csv"
-          ? csv_report(job.printer, &rows, outcome.status, result)
-          : job.report(outcome.status, {[&] {
-                                          return compared.empty()
-                                                     ? result
-                                                     : result + compare_text(report, job.palette) +
-                                                           closing;
-                                        },
-                                        [&] { return compare_json(report); }});
+  if (job.output.format == "csv") stream_csv(job.printer, rows);
+  Report out = job.report({with_summary(outcome.conclusion, summary), blocks},
+                          [&](JsonWriter& json) { write_members(json, report); });
   job.files->add_page(
       out, [&] { return summary_page(report.scenario, outcome.status, summary, notes, rows); });
   return out;

@@ -1,7 +1,6 @@
 #include "tools/cli/compare_report.h"
 
 #include "sim/base/text.h"
-#include "tools/cli/paragraph.h"
 #include "tools/cli/reports/json_report.h"
 
 namespace ordain::cli {
@@ -69,8 +68,7 @@ std::vector<std::string> compare_notes(const CompareReport& report) {
     if (!c.left_out.empty()) out.push_back(left_out_text(c.heading, c));
     const size_t all = c.measures.latencies_ns.size(), counted = c.measures.message_delays.size();
     if (counted < all)
-      waited.push_back(std::to_string(all - counted) + " of " + std::to_string(all) + " in " +
-                       c.heading);
+      waited.push_back(fmt::format("{} of {} in {}", all - counted, all, c.heading));
   }
   if (!waited.empty())
     out.push_back("Round trips omit the operations that waited for a timer or another operation: " +
@@ -78,13 +76,14 @@ std::vector<std::string> compare_notes(const CompareReport& report) {
   return out;
 }
 
-std::string compare_text(const CompareReport& report, const Palette& palette) {
-  std::string out = "Each protocol ran with the same seeds and faults.\n";
-  for (const std::string& note : compare_notes(report)) out += wrapped(palette, note);
-  std::vector<std::vector<std::string>> table{{""}, {"runs passed"}};
+Blocks compare_blocks(const CompareReport& report) {
+  if (report.contenders.empty()) return {};
+  Blocks out = Paragraph{"Each protocol ran with the same seeds and faults."};
+  for (const std::string& note : compare_notes(report)) out += Paragraph{note};
+  Cells table{{""}, {"runs passed"}};
   for (const Contender& c : report.contenders) {
     table[0].push_back(c.heading);
-    table[1].push_back(std::to_string(c.expected) + " of " + std::to_string(c.runs));
+    table[1].push_back(fmt::format("{} of {}", c.expected, c.runs));
   }
   for (const Figure& figure : figures_of(report.contenders, report.outage)) {
     if (figure.counts_failures) {
@@ -100,23 +99,21 @@ std::string compare_text(const CompareReport& report, const Palette& palette) {
       outages.push_back(std::to_string(c.measures.outages));
     table.insert(table.end() - 1, outages);
   }
-  return out + "\n" + table_text(table, palette);
+  return out + set_apart(Table{table});
 }
 
-std::string compare_json(const CompareReport& report) {
-  return report_line([&](JsonWriter& out) {
-    out.field("scenario", report.scenario);
-    out.field("first_seed", std::to_string(report.first));
-    out.field("last_seed", std::to_string(report.last));
-    out.field("outage_ns", report.outage);
-    write_objects(out, "contenders", report.contenders,
-                  [&](const Contender& c) { write_measurements(out, c); });
-    report.conclusion.write_members(out);
-    const VerdictReason* first = report.conclusion.first_of_a_run();
-    if (first != nullptr && !first->again.empty()) out.field("reproduce", first->again);
-    out.field("interrupted", report.interrupted);
-    out.field("wall_ms", report.wall_ms);
-  });
+void write_members(JsonWriter& out, const CompareReport& report) {
+  out.field("scenario", report.scenario);
+  out.field("first_seed", std::to_string(report.first));
+  out.field("last_seed", std::to_string(report.last));
+  out.field("outage_ns", report.outage);
+  write_objects(out, "contenders", report.contenders,
+                [&](const Contender& c) { write_measurements(out, c); });
+
+  const VerdictReason* first = report.conclusion.first_of_a_run();
+  if (first != nullptr && !first->again.empty()) out.field("reproduce", first->again);
+  out.field("interrupted", report.interrupted);
+  out.field("wall_ms", report.wall_ms);
 }
 
 }  // namespace ordain::cli

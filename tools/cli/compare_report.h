@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "sim/base/json_writer.h"
+#include "tools/cli/document_text.h"
 #include "tools/cli/figures.h"
 
 namespace ordain::cli {
@@ -27,7 +28,7 @@ std::vector<std::string> compare_notes(const CompareReport& report);
 // Writes the members of a contender's JSON object.
 void write_measurements(JsonWriter& out, const Contender& c);
 
-std::string compare_text(const CompareReport& report, const Palette& palette);
-std::string compare_json(const CompareReport& report);
+Blocks compare_blocks(const CompareReport& report);
+void write_members(JsonWriter& out, const CompareReport& report);
 
 }  // namespace ordain::cli

@@ -3,7 +3,7 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "tools/api/handler_moment.h"
-#include "tools/cli/reports/result_line.h"
+#include "tools/cli/paragraph.h"
 #include "tools/files/debugger_job.h"
 #include "tools/process/search_path.h"
 

@@ -8,10 +8,8 @@
 #include "sim/scenario/codec.h"
 #include "tools/api/explore_verdict.h"
 #include "tools/api/loading/scenario_names.h"
-#include "tools/cli/reports/counterexample_text.h"
 #include "tools/cli/reports/failure_report.h"
 #include "tools/cli/reports/json_report.h"
-#include "tools/cli/reports/result_line.h"
 #include "tools/cli/run_report.h"
 
 namespace ordain::cli {
@@ -63,28 +61,21 @@ Conclusion conclusion_of(const ExploreReport& report) {
   return api::conclude_search(report.scenario, report.result, report.violations);
 }
 
-std::string reproduce_text(const ToldViolation& told, const Palette& palette) {
-  if (told.repro.empty()) return labelled(palette, "no repro", told.no_repro);
+Blocks reproduce_text(const ToldViolation& told) {
+  if (told.repro.empty()) return row("no repro", told.no_repro);
   const CommandLine replay = CommandLine{"replay"}.with("", as_path(told.repro));
-  return labelled_command(palette, "reproduce", replay.text()) +
-         debug_row(replay, told.timed_steps, palette);
+  return command_row("reproduce", replay.text()) + debug_row(replay, told.timed_steps);
 }
 
-std::string violation_text(const ToldViolation& told, const Palette& palette) {
+Blocks violation_text(const ToldViolation& told) {
   const NumberedSteps& steps = told.timed_steps;
-  std::string out =
-      violated_rows(told.violation, "at depth " + std::to_string(told.steps), steps, palette);
+  const Blocks out = violated_rows(told.violation, fmt::format("at depth {}", told.steps), steps);
   const char* remark = told.timed_run && is_shrunk(*told.timed_run) ? "shrunk" : "";
-  if (!steps.empty()) return out + "\n" + counterexample_text(steps, remark, palette) + "\n";
-  if (!told.story.empty()) out += "\nCounterexample:\n";
-  for (const StoryLine& line : told.story) {
-    std::string head = line.fact ? "" : std::to_string(line.step);
-    head.insert(0, 6 - std::min<size_t>(6, head.size()), ' ');
-    head += line.fact ? "    " : "  ";
-    out += hanging(palette, head,
-                   palette.paint(line.fact ? Colour::cyan : Colour::plain, line.text), head.size());
-  }
-  return out + "\n";
+  if (!steps.empty()) return out + set_apart(StepList{steps, remark});
+  Blocks story = Paragraph{told.story.empty() ? "" : "Counterexample:"};
+  for (const StoryLine& line : told.story)
+    story += row(line.fact ? "" : fmt::format("{:>9}", line.step), line.text);
+  return out + Gap{} + story + Gap{};
 }
 
 std::vector<std::string> probe_names(const ExploreResult& result, bool hit) {
@@ -119,6 +110,36 @@ std::string unchecked_text(const ExploreReport& report) {
   return join(parts, "; ");
 }
 
+Blocks scope_rows(const ExploreReport& report) {
+  const ExploreResult& result = report.result;
+  Blocks out =
+      row("bounds", bounds_text(report.scenario)) + row("unchecked", unchecked_text(report));
+  if (result.input && !result.input->invoked.empty() && report.violations.empty()) {
+    out += row("operations", "{} invoked, of which {} succeeded on some path",
+               result.input->invoked.size(), result.input->ok.size());
+  }
+  out +=
+      row("stored", "{}, {}, {}", count(result.local_states, "local state"),
+          count(result.message_kinds, "distinct message"), count(result.ledgers, "monitor state"));
+  if (!result.by_history.empty()) {
+    out += row("note",
+               "these are identified by their whole history, so equal states are not merged: " +
+                   join(result.by_history, ", "));
+  }
+  const std::vector<std::string> hit = probe_names(result, true);
+  const std::vector<std::string> missed = probe_names(result, false);
+  if (!hit.empty()) out += row("probes", "reached: " + join(hit, ", "));
+  // That something cannot be is a finding; that it was not seen says little.
+  if (!missed.empty()) {
+    out +=
+        row("coverage", result.complete() ? "unreachable within the bounds: " + join(missed, ", ")
+                                          : "not reached: " + some_of(missed));
+  }
+  return out + row("speed", "{} states per second, {} bytes per state", report.states_per_second(),
+                   report.bytes_per_state())
+                   .only_in(Medium::terminal);
+}
+
 void write_violations(JsonWriter& out, const ExploreReport& report, const Names& names) {
   write_objects(out, "violations", report.violations, [&](const ToldViolation& told) {
     write_members(out, told.violation, names);
@@ -149,102 +170,67 @@ uint64_t ExploreReport::bytes_per_state() const {
   return result.states == 0 ? 0 : result.bytes / result.states;
 }
 
-std::string explore_json(const ExploreReport& report, const Names& names) {
+void write_members(JsonWriter& out, const ExploreReport& report, const Names& names) {
   const ExploreResult& result = report.result;
-  return report_line([&](JsonWriter& out) {
-    out.field("scenario", report.scenario.name);
-    out.field("protocol", report.scenario.protocol);
-    out.field("states", result.states);
-    out.field("transitions", result.transitions);
-    out.field("depth", result.depth);
-    out.field("complete", result.complete());
-    out.field("cut_by", result.cut);
-    out.field("reduction", report.scenario.explore.reduction);
-    const Conclusion conclusion = conclusion_of(report);
-    out.field("expected", conclusion.passed());
-    conclusion.write_members(out);
-    if (!report.undecided().empty()) out.field("undecided", report.undecided());
-    write_violations(out, report, names);
-    if (const Evidence& sum = conclusion.evidence; sum.invoked > 0) {
-      out.counts("operations", {{"invoked", sum.invoked}, {"ok", sum.ok}});
-    }
-    out.field("unchecked", result.unchecked);
-    out.field("probes", result.probes);
-    out.key("by_history");
-    out.begin_array();
-    for (const std::string& name : result.by_history) out.string(name);
-    out.end_array();
-    out.field("local_states", result.local_states);
-    out.field("message_kinds", result.message_kinds);
-    out.field("ledgers", result.ledgers);
-    out.field("bytes_per_state", report.bytes_per_state());
-    out.field("states_per_second", report.states_per_second());
-    out.field("wall_ms", report.wall_ms);
-  });
+  out.field("scenario", report.scenario.name);
+  out.field("protocol", report.scenario.protocol);
+  out.field("states", result.states);
+  out.field("transitions", result.transitions);
+  out.field("depth", result.depth);
+  out.field("complete", result.complete());
+  out.field("cut_by", result.cut);
+  out.field("reduction", report.scenario.explore.reduction);
+  const Conclusion conclusion = conclusion_of(report);
+  out.field("expected", conclusion.passed());
+
+  if (!report.undecided().empty()) out.field("undecided", report.undecided());
+  write_violations(out, report, names);
+  if (const Evidence& sum = conclusion.evidence; sum.invoked > 0) {
+    out.counts("operations", {{"invoked", sum.invoked}, {"ok", sum.ok}});
+  }
+  out.field("unchecked", result.unchecked);
+  out.field("probes", result.probes);
+  out.field("by_history", result.by_history);
+  out.field("local_states", result.local_states);
+  out.field("message_kinds", result.message_kinds);
+  out.field("ledgers", result.ledgers);
+  out.field("bytes_per_state", report.bytes_per_state());
+  out.field("states_per_second", report.states_per_second());
+  out.field("wall_ms", report.wall_ms);
 }
 
-std::string explore_text(const ExploreReport& report, const Palette& palette) {
+Document explore_document(const ExploreReport& report) {
   const ExploreResult& result = report.result;
-  std::string out = result_line(conclusion_of(report), palette), reproduce;
+  Document out{conclusion_of(report)};
+  out.brief = fmt::format("{}: {}; {}, {}", report.scenario.name, out.conclusion.summary,
+                          count(result.states, "state"), completeness(result));
+  Blocks reproduce;
   for (const ToldViolation& told : report.violations) {
-    out += violation_text(told, palette);
-    reproduce += reproduce_text(told, palette);
+    out.brief += fmt::format("; {}: {}", told.violation.property, told.violation.reason);
+    out.blocks += violation_text(told);
+    reproduce += reproduce_text(told);
   }
-  if (!report.violations.empty() && !report.undecided().empty()) {
-    out += labelled(palette, "undecided", report.undecided());
-  }
-  out += labelled(palette, "explored",
-                  count(result.states, "distinct state") + ", " +
-                      count(result.transitions, "transition") + ", depth " +
-                      std::to_string(result.depth));
-  out += labelled(palette, "", completeness(result));
-  if (result.cut == CutBy::violation && !reproduce.empty()) return out + reproduce;
-  out += labelled(palette, "bounds", bounds_text(report.scenario));
-  out += labelled(palette, "unchecked", unchecked_text(report));
-  if (result.input && !result.input->invoked.empty() && report.violations.empty()) {
-    out += labelled(palette, "operations",
-                    std::to_string(result.input->invoked.size()) + " invoked, of which " +
-                        std::to_string(result.input->ok.size()) + " succeeded on some path");
-  }
-  out += labelled(palette, "stored",
-                  count(result.local_states, "local state") + ", " +
-                      count(result.message_kinds, "distinct message") + ", " +
-                      count(result.ledgers, "monitor state"));
-  if (!result.by_history.empty()) {
-    out +=
-        labelled(palette, "note",
-                 "these are identified by their whole history, so equal states are not merged: " +
-                     join(result.by_history, ", "));
-  }
-  const std::vector<std::string> hit = probe_names(result, true);
-  const std::vector<std::string> missed = probe_names(result, false);
-  if (!hit.empty()) out += labelled(palette, "probes", "reached: " + join(hit, ", "));
-  // That something cannot be is a finding; that it was not seen says little.
-  if (!missed.empty()) {
-    out += labelled(palette, "coverage",
-                    result.complete() ? "unreachable within the bounds: " + join(missed, ", ")
-                                      : "not reached: " + some_of(missed));
-  }
-  out += labelled(palette, "speed",
-                  std::to_string(report.states_per_second()) + " states per second, " +
-                      std::to_string(report.bytes_per_state()) + " bytes per state");
-  return out + reproduce;
+  if (!report.violations.empty()) out.blocks += row("undecided", report.undecided());
+  out.blocks += row("explored", "{}, {}, depth {}", count(result.states, "distinct state"),
+                    count(result.transitions, "transition"), result.depth) +
+                row("", completeness(result));
+  if (result.cut != CutBy::violation || reproduce.empty()) out.blocks += scope_rows(report);
+  out.blocks += reproduce;
+  return out;
 }
 
-std::string missed_mutants_rows(const ExploreReport& report, const Palette& palette) {
+Blocks missed_mutants_rows(const ExploreReport& report) {
   const Scenario& scenario = report.scenario;
   ArgumentList options;
   for (const MutantEntry& mutant : explored_mutants(scenario))
     options.push_back({"--mutant", mutant.name});
-  if (options.empty() || !report.violations.empty()) return "";
+  if (options.empty() || !report.violations.empty()) return {};
   const std::string story = scenario.protocol + "/short_story";
-  std::string out;
+  Blocks out;
   if (find_named_scenario(builtin_registry(), story).found())
-    out = labelled_command(palette, "next",
-                           CommandLine{"explore", {{"", story}}}.with_all(options).text());
-  return out +
-         labelled_command(palette, out.empty() ? "next" : "",
-                          CommandLine{"fuzz", {{"", scenario.protocol}}}.with_all(options).text());
+    out = command_row("next", CommandLine{"explore", {{"", story}}}.with_all(options).text());
+  return out + command_row(out.empty() ? "next" : "",
+                           CommandLine{"fuzz", {{"", scenario.protocol}}}.with_all(options).text());
 }
 
 std::string remedy_for_mutants(const ExploreReport& report) {
@@ -254,16 +240,6 @@ std::string remedy_for_mutants(const ExploreReport& report) {
       return "a story or `fuzz`, because this search does not check " + mutant.violates;
   }
   return "wider bounds, such as more --crashes, or `fuzz`";
-}
-
-std::string explore_quiet_text(const ExploreReport& report, const Palette& palette) {
-  const Conclusion conclusion = conclusion_of(report);
-  std::string out = report.scenario.name + ": " + conclusion.summary + "; " +
-                    count(report.result.states, "state") + ", " + completeness(report.result);
-  for (const ToldViolation& told : report.violations) {
-    out += "; " + told.violation.property + ": " + told.violation.reason;
-  }
-  return unwrapped_result(conclusion.status(), out, palette);
 }
 
 }  // namespace ordain::cli

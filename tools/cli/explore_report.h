@@ -11,7 +11,7 @@
 #include "sim/explore/exhaustive/search.h"
 #include "sim/run/export/names.h"
 #include "sim/scenario/scenario.h"
-#include "tools/cli/terminal.h"
+#include "tools/cli/document_text.h"
 
 namespace ordain::cli {
 
@@ -28,12 +28,11 @@ struct ExploreReport {
   uint64_t bytes_per_state() const;
 };
 
-std::string explore_json(const ExploreReport& report, const Names& names);
-std::string explore_text(const ExploreReport& report, const Palette& palette);
-std::string explore_quiet_text(const ExploreReport& report, const Palette& palette);
+void write_members(JsonWriter& out, const ExploreReport& report, const Names& names);
+Document explore_document(const ExploreReport& report);
 
 // The next two require a protocol of builtin_registry(), which that of a GoogleTest need not be.
-std::string missed_mutants_rows(const ExploreReport& report, const Palette& palette);
+Blocks missed_mutants_rows(const ExploreReport& report);
 // Returns what may find the scenario's mutants, for the warning that the search has missed them.
 std::string remedy_for_mutants(const ExploreReport& report);
 

@@ -100,18 +100,6 @@ std::string figure_label(const std::string& key) {
   return key;
 }
 
-std::string padded(const std::string& text, size_t width) {
-  return std::string(width > text.size() ? width - text.size() : 0, ' ') + text;
-}
-
-constexpr size_t kColumnGap = 2;
-
-size_t column_width(const std::vector<std::vector<std::string>>& rows, size_t column) {
-  size_t width = 0;
-  for (const std::vector<std::string>& row : rows) width = std::max(width, row[column].size());
-  return width;
-}
-
 }  // namespace
 
 std::string text_of(Unit unit, int64_t value) {
@@ -154,34 +142,6 @@ std::vector<Figure> figures_of(const std::vector<Contender>& contenders, Duratio
          time("doubt in all", &RunMeasures::in_doubt)});
   }
   for (Figure& figure : out) figure.name = figure_label(figure.key);
-  return out;
-}
-
-size_t table_width(const std::vector<std::vector<std::string>>& rows) {
-  size_t width = 0;
-  for (size_t i = 0; i < rows.front().size(); ++i) width += kColumnGap + column_width(rows, i);
-  return width - kColumnGap;
-}
-
-std::string table_text(const std::vector<std::vector<std::string>>& rows, const Palette& palette,
-                       size_t heading_rows) {
-  const size_t columns = rows.front().size();
-  const size_t first_width = column_width(rows, 0);
-  std::string out;
-  for (size_t column = 1; column < columns;) {
-    std::vector<std::string> lines(rows.size());
-    for (size_t i = 0; i < rows.size(); ++i) (lines[i] = rows[i][0]).resize(first_width, ' ');
-    for (const size_t first = column; column < columns; ++column) {
-      const size_t width = kColumnGap + column_width(rows, column);
-      if (column > first && lines[0].size() + width > palette.width()) break;
-      for (size_t i = 0; i < rows.size(); ++i) lines[i] += padded(rows[i][column], width);
-    }
-    if (!out.empty()) out += "\n";
-    for (size_t i = 0; i < rows.size(); ++i) {
-      lines[i].erase(lines[i].find_last_not_of(' ') + 1);
-      out += (i < heading_rows ? palette.paint(Colour::bold, lines[i]) : lines[i]) + "\n";
-    }
-  }
   return out;
 }
 

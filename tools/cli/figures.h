@@ -10,7 +10,6 @@
 #include <vector>
 
 #include "sim/base/describe.h"
-#include "tools/cli/terminal.h"
 
 namespace ordain::cli {
 
@@ -33,11 +32,5 @@ struct Figure {
 // Those that say anything about one of these at least. `outage`: silences that last longer count as
 // unavailability.
 std::vector<Figure> figures_of(const std::vector<Contender>& contenders, Duration outage);
-
-// Aligns the first column to the left and the others to the right. The first `heading_rows` rows
-// are bold. Columns that do not fit continue in a further table below.
-std::string table_text(const std::vector<std::vector<std::string>>& rows, const Palette& palette,
-                       size_t heading_rows = 1);
-size_t table_width(const std::vector<std::vector<std::string>>& rows);  // if it is not broken
 
 }  // namespace ordain::cli

@@ -16,11 +16,9 @@
 #include "tools/api/save_failures.h"
 #include "tools/cli/campaign_end.h"
 #include "tools/cli/reports/checked_text.h"
-#include "tools/cli/reports/counterexample_text.h"
 #include "tools/cli/reports/evidence_report.h"
 #include "tools/cli/reports/failure_report.h"
 #include "tools/cli/reports/json_report.h"
-#include "tools/cli/reports/result_line.h"
 #include "tools/cli/reports/story_report.h"
 #include "tools/cli/reports/system_report.h"
 #include "tools/cli/run_report.h"
@@ -41,30 +39,32 @@ uint64_t per_second(uint64_t count, int64_t ms) {
 
 // A run counts only the probes that its configuration allows, so the others have no count at all.
 std::string reach_text(const ScenarioOutcome& outcome) {
-  std::vector<std::string> ruled_out;
-  for (const std::string& name : outcome.unreached) {
-    if (outcome.runs > 0 && !outcome.probes.contains(name)) ruled_out.push_back(name);
-  }
+  if (outcome.unreached.empty()) return "";
+  std::vector<std::string> ruled_out = outcome.unreached;
+  std::erase_if(ruled_out,
+                [&](auto& name) { return outcome.runs == 0 || outcome.probes.contains(name); });
   const std::string missed = "required, but not reached: " + join(outcome.unreached, ", ");
   if (outcome.reach_missed && !ruled_out.empty()) {
-    return missed + "; the settings of every run ruled out " + join(ruled_out, ", ") +
-           ": change the settings or edit /reach";
+    return fmt::format(
+        "{}; the settings of every run ruled out {}: change the settings or edit /reach", missed,
+        join(ruled_out, ", "));
   }
-  if (outcome.reach_missed) {
+  if (outcome.reach_missed)
     return missed + "; try more runs, add the faults that they need, or edit /reach";
-  }
   if (!outcome.as_expected) return missed;
-  return missed + "; a campaign of " + std::to_string(kRunsToReach) +
-         " or more runs would be undecided";
+  return fmt::format("{}; a campaign of {} or more runs would be undecided", missed, kRunsToReach);
 }
 
-std::string seed_line(const DistinctFailure& failure, const Palette& palette) {
-  if (!failure.seed_command.empty())
-    return labelled_command(palette, "from seed", failure.seed_command);
-  if (!failure.first.token.empty()) return labelled_command(palette, "seed", failure.first.token);
-  return labelled(palette, "seed",
-                  std::to_string(failure.first.seed()) +
-                      ", in a campaign that an earlier release began; use the repro");
+// A campaign with new seeds cannot simply be run again, so its log has the whole command.
+Blocks seed_row(const FuzzReport& report, const SavedFailure& saved) {
+  const RunSummary& run = saved.failure.first;
+  const bool has_new_seeds = report.command != nullptr && report.command->seed.is_random;
+  if (!has_new_seeds && !saved.repro.empty() && !run.token.empty())
+    return row("seed", run.token + " (for --seed, if you lack the saved file)");
+  if (!saved.failure.seed_command.empty())
+    return command_row("from seed", saved.failure.seed_command);
+  if (!run.token.empty()) return command_row("seed", run.token);
+  return row("seed", "{}, in a campaign that an earlier release began; use the repro", run.seed());
 }
 
 const DistinctFailure* primary_of(const FuzzReport& report, const SavedFailure& saved) {
@@ -72,8 +72,7 @@ const DistinctFailure* primary_of(const FuzzReport& report, const SavedFailure& 
 }
 
 // Names the system's other swarms in which the same failure occurred.
-std::string duplicates_row(const FuzzReport& report, const SavedFailure& saved,
-                           const Palette& palette) {
+Blocks duplicates_row(const FuzzReport& report, const SavedFailure& saved) {
   std::vector<std::string> names;
   uint64_t runs = 0;
   for (size_t i = saved.scenario + 1; i < system_range(report.scenarios, saved.scenario).end; ++i) {
@@ -83,29 +82,27 @@ std::string duplicates_row(const FuzzReport& report, const SavedFailure& saved,
       runs += other.count;
     }
   }
-  return names.empty()
-             ? ""
-             : labelled(palette, "also", "in " + count(runs, "run") + " of " + join(names, ", "));
+  if (names.empty()) return {};
+  return row("also", "in {} of {}", count(runs, "run"), join(names, ", "));
 }
 
-std::string mutant_scenario_row(const CampaignScenario& each, const Palette& palette) {
-  if (each.role != ScenarioRole::mutant_scenario) return "";
-  return labelled(palette, "note",
-                  "no run of a swarm exposed the mutant, so the campaign continued with the "
-                  "mutant's own scenario, " +
-                      each.scenario.name);
+Blocks mutant_scenario_row(const CampaignScenario& each) {
+  if (each.role != ScenarioRole::mutant_scenario) return {};
+  return row("note",
+             "no run of a swarm exposed the mutant, so the campaign continued with the "
+             "mutant's own scenario, " +
+                 each.scenario.name);
 }
 
-std::string heading_of_failure(const FuzzReport& report, const SavedFailure& saved,
-                               const Palette& palette) {
+Blocks heading_of_failure(const FuzzReport& report, const SavedFailure& saved) {
   const DistinctFailure& failure = saved.failure;
   std::string runs = "in " + count(failure.count, "run");
   if (report.scenarios.size() > 1) runs += " of " + report.scenarios[saved.scenario].scenario.name;
-  runs += ", first in run " + std::to_string(failure.first.index() + 1);
+  runs += fmt::format(", first in run {}", failure.first.index() + 1);
   if (failure.expected) runs += " (expected)";
   if (failure.is_undecided()) {
     const Violation& shown = saved.steps.empty() ? failure.violation : saved.steps.violation;
-    return labelled(palette, "undecided", runs) + labelled(palette, "", shown.reason);
+    return rows_under("undecided", {runs, shown.reason});
   }
   std::vector<std::string> others;
   for (const SavedFailure& other : report.failures) {
@@ -115,123 +112,94 @@ std::string heading_of_failure(const FuzzReport& report, const SavedFailure& sav
       continue;
     others.push_back(other.failure.violation.property + " in " + count(other.failure.count, "run"));
   }
-  return violated_rows(failure.violation, runs, saved.steps, palette) +
-         (others.empty() ? "" : labelled(palette, "also", join(others, ", ")));
+  return violated_rows(failure.violation, runs, saved.steps) + row("also", join(others, ", "));
 }
 
-// Returns the rows that follow the steps.
-std::string files_of_failure(const FuzzReport& report, const SavedFailure& saved,
-                             const Palette& palette) {
+Blocks failure_blocks(const FuzzReport& report, const SavedFailure& saved) {
   const DistinctFailure& failure = saved.failure;
-  const Scenario& scenario = report.scenarios[saved.scenario].scenario;
-  std::string out = saved.trouble.empty() ? "" : labelled(palette, "warning", saved.trouble);
-  if (!failure.first.swarm.empty() && saved.steps.empty())  // the steps say what mattered
-    out += labelled(palette, "swarm", with_rounded_durations(join(failure.first.swarm, ", ")));
-  // A campaign with new seeds cannot simply be run again, so its log has the whole command.
-  out += (report.command != nullptr && report.command->seed.is_random) || saved.repro.empty() ||
-                 failure.first.token.empty()
-             ? seed_line(failure, palette)
-             : labelled(palette, "seed",
-                        failure.first.token + " (for --seed, if you lack the saved file)");
-  out += continue_lines(report.registry, saved, palette) +
-         cited_history_line(saved, scenario, palette);
-  if (!saved.shrunk_story.empty()) out += labelled_command(palette, "story", saved.shrunk_story);
-  if (!saved.evidence.empty()) out += labelled_command(palette, "evidence", saved.evidence);
-  if (!saved.repro.empty()) {
-    out +=
-        labelled_command(palette, "reproduce", failure.again) +
-        debug_row(suggested_command(report.registry, "replay", saved.repro), saved.steps, palette);
-  }
+  Blocks out = heading_of_failure(report, saved) + duplicates_row(report, saved) +
+               set_apart(StepList{saved.steps, "shrunk"}) + last_state_lines(saved) +
+               row("warning", saved.trouble);
+  if (saved.steps.empty())  // the steps say what mattered
+    out += row("swarm", with_rounded_durations(join(failure.first.swarm, ", ")));
+  out += seed_row(report, saved) + continue_lines(report.registry, saved) +
+         cited_history_line(saved, report.scenarios[saved.scenario].scenario) +
+         command_row("story", saved.shrunk_story) + command_row("evidence", saved.evidence);
+  if (saved.repro.empty()) return out;
+  out += command_row("reproduce", failure.again) +
+         debug_row(suggested_command(report.registry, "replay", saved.repro), saved.steps);
   const std::string page = ordain::report::page_of_failure(saved);
-  return ordain::report::is_result_page(page) ? out + page_row(page, palette) : out;
+  return ordain::report::is_result_page(page) ? out + page_row(page) : out;
 }
 
-std::string saved_failure_text(const FuzzReport& report, const SavedFailure& saved,
-                               const Palette& palette) {
-  const std::string steps = counterexample_text(saved.steps, "shrunk", palette);
-  return heading_of_failure(report, saved, palette) + duplicates_row(report, saved, palette) +
-         (steps.empty() ? "" : "\n" + steps + "\n") + last_state_lines(saved, palette) +
-         files_of_failure(report, saved, palette);
-}
-
-std::string nondeterminism_rows(const ScenarioOutcome& outcome, const Palette& palette) {
-  std::string out;
-  for (const auto& [seed, what] : outcome.nondeterministic) {
-    out +=
-        labelled(palette, "differs", "nondeterminism: seed " + std::to_string(seed) + ", " + what);
-  }
+Blocks nondeterminism_rows(const ScenarioOutcome& outcome) {
+  Blocks out;
+  for (const auto& [seed, what] : outcome.nondeterministic)
+    out += row("differs", "nondeterminism: seed {}, {}", seed, what);
   return out;
 }
 
 // A scenario need not have faults, or long ones, but a pass then shows less.
-std::string missing_faults_row(const Scenario& scenario, const ScenarioOutcome& outcome,
-                               const Palette& palette) {
-  if (scenario.nodes.subject() != TestSubject::protocol || !outcome.as_expected) return "";
+Blocks missing_faults_row(const Scenario& scenario, const ScenarioOutcome& outcome) {
+  if (scenario.nodes.subject() != TestSubject::protocol || !outcome.as_expected) return {};
   if (!is_sampled(scenario) && outcome.evidence.faults.empty() && !has_uncounted_faults(scenario))
-    return labelled(palette, "faults", "the scenario has none; try --faults auto");
+    return row("faults", "the scenario has none; try --faults auto");
   const SettingTime* time = setting_beyond_faults(scenario);
-  return time == nullptr ? "" : labelled(palette, "faults", "none outlasted " + time->text());
+  return row("faults", time == nullptr ? "" : "none outlasted " + time->text());
 }
 
-std::string scenario_text(const FuzzReport& report, size_t i, const Palette& palette) {
+Blocks scenario_rows(const FuzzReport& report, size_t i) {
   const ScenarioOutcome& outcome = report.outcome.scenarios[i];
   const Scenario& scenario = report.scenarios[i].scenario;
-  std::string about = palette.paint(Colour::bold, scenario.name) +
-                      (scenario.name == scenario.protocol ? "" : ", " + scenario.protocol) + ": " +
+  const uint64_t seed = report.options.first_seed;
+  std::string about = (scenario.name == scenario.protocol ? "" : ", " + scenario.protocol) + ": " +
                       count(outcome.runs, "run");
-  if (outcome.runs > 0) {
-    about += ", seeds " + std::to_string(report.options.first_seed) + " to " +
-             std::to_string(report.options.first_seed + outcome.span - 1) +
-             (outcome.span > outcome.runs ? " with gaps" : "");
-  }
-  std::string out = labelled(palette, "scenario", about) + old_rules_row(scenario, palette);
-  out += unfinished_row(outcome.unfinished_seeds, palette);
-  if (report.scenarios.size() > 1) {
-    out += labelled(palette, "result", conclude(outcome).summary);
-  }
-  out += nondeterminism_rows(outcome, palette);
+  if (outcome.runs > 0) about += fmt::format(", seeds {} to {}", seed, seed + outcome.span - 1);
+  if (outcome.runs > 0 && outcome.span > outcome.runs) about += " with gaps";
+  Blocks out = Row{.label = "scenario", .text = about, .subject = scenario.name} +
+               old_rules_row(scenario) + unfinished_row(outcome.unfinished_seeds) +
+               row("result", report.scenarios.size() > 1 ? conclude(outcome).summary : "") +
+               nondeterminism_rows(outcome);
   // The other rows say how much a pass is worth.
   for (const DistinctFailure& failure : outcome.failures) {
     if (!failure.expected && !failure.is_undecided()) return out;
   }
-  out += unchecked_row(switched_off_properties(scenario, report.registry), palette);
-  out += one_size_row(report.scenarios, report.outcome, i, palette);
-  out += evidence_text(outcome.evidence, outcome.runs, outcome.probes, palette);
-  out += missing_faults_row(scenario, outcome, palette);
-  if (!outcome.unreached.empty()) out += labelled(palette, "reach", reach_text(outcome));
-  return out;
+  return out + unchecked_row(switched_off_properties(scenario, report.registry)) +
+         one_size_row(report.scenarios, report.outcome, i) +
+         evidence_rows(outcome.evidence, outcome.runs, outcome.probes) +
+         missing_faults_row(scenario, outcome) + row("reach", reach_text(outcome));
 }
 
 // Reports the scenarios of one system together.
-std::string system_text(const FuzzReport& report, SystemRange system, const Palette& palette) {
+Blocks system_rows(const FuzzReport& report, SystemRange system) {
   Tally tally{Scenario{}};
   std::vector<std::string> swarms, unfinished, unchanged;
   const bool has_options = report.scenarios[system.first].has_options;
-  std::string remarks;
+  Blocks remarks;
   for (size_t i = system.first; i < system.end; ++i) {
     const ScenarioOutcome& outcome = report.outcome.scenarios[i];
     const CampaignScenario& each = report.scenarios[i];
     const std::string& name = each.scenario.name;
     tally.add(outcome);
     if (each.role != ScenarioRole::mutant_scenario)
-      swarms.push_back(name + " " + std::to_string(outcome.runs));
+      swarms.push_back(fmt::format("{} {}", name, outcome.runs));
     if (has_options && !each.has_options) unchanged.push_back(name);
     unfinished.insert(unfinished.end(), outcome.unfinished_seeds.begin(),
                       outcome.unfinished_seeds.end());
-    remarks += mutant_scenario_row(each, palette) + nondeterminism_rows(outcome, palette);
+    remarks += mutant_scenario_row(each) + nondeterminism_rows(outcome);
     if (outcome.reach_missed) {
-      remarks += labelled(palette, "reach", name + ": " + reach_text(outcome));
+      remarks += row("reach", name + ": " + reach_text(outcome));
     } else if (!outcome.objections.empty()) {
-      remarks += labelled(palette, "result", name + ": " + conclude(outcome).summary);
+      remarks += row("result", name + ": " + conclude(outcome).summary);
     }
   }
   if (!unchanged.empty())
-    remarks += labelled(palette, "as written", "the options do not fit " + join(unchanged, ", "));
+    remarks += row("as written", "the options do not fit " + join(unchanged, ", "));
   const uint64_t seed = report.options.first_seed;
   const std::string from = seed == 1 ? "" : ", from seed " + std::to_string(seed);
-  std::string out = labelled(palette, "swarms", "runs of each" + from + ": " + join(swarms, ", ")) +
-                    old_rules_row(report.scenarios[system.first].scenario, palette) +
-                    unfinished_row(unfinished, palette) + remarks;
+  Blocks out = row("swarms", "runs of each{}: {}", from, join(swarms, ", ")) +
+               old_rules_row(report.scenarios[system.first].scenario) + unfinished_row(unfinished) +
+               remarks;
   ScenarioOutcome all = tally.outcome();
   if (has_violation(all)) return out;
   // A rule's path has another meaning in each swarm.
@@ -239,33 +207,28 @@ std::string system_text(const FuzzReport& report, SystemRange system, const Pale
   if (system.end - system.first > 1) all.evidence.story.account.reset();
   std::erase_if(all.probes, [](const auto& probe) { return probe.second > 0; });
   const Scenario& first = report.scenarios[system.first].scenario;
-  out += unchecked_row(switched_off_properties(first, report.registry), palette);
-  out += one_size_row(report.scenarios, report.outcome, system.first, palette);
-  return out + evidence_text(all.evidence, all.runs, all.probes, palette);
+  out += unchecked_row(switched_off_properties(first, report.registry));
+  out += one_size_row(report.scenarios, report.outcome, system.first);
+  return out + evidence_rows(all.evidence, all.runs, all.probes);
 }
 
-std::string totals_text(const FuzzReport& report, const Palette& palette) {
+Blocks totals_rows(const FuzzReport& report) {
   const ScenarioOutcome totals = totals_of(report.outcome);
   const int64_t ms = report.outcome.wall_ms;
-  const uint64_t resumed = report.outcome.resumed_runs;
-  const uint64_t rate = per_second(totals.runs - resumed, ms);
-  std::string out = single_runs_row(report.outcome, palette) +
-                    labelled(palette, "ran",
-                             count(totals.runs, "run") + " and " + count(totals.events, "event") +
-                                 " in " + approximate_duration(milliseconds(ms)) +
-                                 (rate > 0 ? " (" + std::to_string(rate) + " runs/s)" : "") +
-                                 ", strategy " + report.options.strategy);
-  if (resumed > 0) {
-    out += labelled(palette, "resumed",
-                    std::to_string(resumed) + " of these runs came from " + report.options.resume);
-  }
+  const uint64_t resumed = report.outcome.resumed_runs,
+                 rate = per_second(totals.runs - resumed, ms);
+  Blocks effort = row("ran", "{} and {} in {}{}, strategy {}", count(totals.runs, "run"),
+                      count(totals.events, "event"), approximate_duration(milliseconds(ms)),
+                      rate > 0 ? fmt::format(" ({} runs/s)", rate) : "", report.options.strategy);
+  if (resumed > 0)
+    effort += row("resumed", "{} of these runs came from {}", resumed, report.options.resume);
+  Blocks out = single_runs_row(report.outcome) + std::move(effort).only_in(Medium::terminal);
   if (report.runs_earlier_build)
-    out += labelled(palette, "build", "an earlier one, which the saved runs recorded");
+    out += row("build", "an earlier one, which the saved runs recorded");
   const uint64_t repeated = totals.verified + totals.nondeterministic.size();
   if (repeated == 0) return out;
-  return out + labelled(palette, "verified",
-                        "determinism check: " + std::to_string(totals.verified) + " of " +
-                            count(repeated, "sampled run") + " repeated exactly");
+  return out + row("verified", "determinism check: {} of {} repeated exactly", totals.verified,
+                   count(repeated, "sampled run"));
 }
 
 void write_failure(JsonWriter& out, const SavedFailure& saved, const FuzzReport& report) {
@@ -334,21 +297,19 @@ void write_scenario_member(JsonWriter& out, const FuzzReport& report, size_t i) 
 
 }  // namespace
 
-std::string cited_history_line(const SavedFailure& saved, const Scenario& scenario,
-                               const Palette& palette) {
+Blocks cited_history_line(const SavedFailure& saved, const Scenario& scenario) {
   const Violation& violation = saved.failure.violation;
   const bool cites_lines = scenario.nodes.is_cluster_file() && violation.property == "consistent";
-  if (!cites_lines || saved.evidence.empty()) return "";
-  return labelled_command(palette, "history", saved.evidence + "/history.edn");
+  if (!cites_lines || saved.evidence.empty()) return {};
+  return command_row("history", saved.evidence + "/history.edn");
 }
 
-std::string continue_lines(const Registry& registry, const SavedFailure& saved,
-                           const Palette& palette) {
-  if (!saved.shrinking_cut_short || saved.repro.empty()) return "";
+Blocks continue_lines(const Registry& registry, const SavedFailure& saved) {
+  if (!saved.shrinking_cut_short || saved.repro.empty()) return {};
   const char* budget = shrinking::more_replays(saved.steps.of_programs);
-  return labelled(palette, "note", "shrinking stopped early; a smaller run may exist") +
-         labelled_command(palette, "continue",
-                          suggested_command(registry, "shrink", saved.repro).text() + budget);
+  return row("note", "shrinking stopped early; a smaller run may exist") +
+         command_row("continue",
+                     suggested_command(registry, "shrink", saved.repro).text() + budget);
 }
 
 void write_size(JsonWriter& out, std::string_view key, const std::optional<StoryCounts>& counts,
@@ -376,73 +337,32 @@ std::vector<const SavedFailure*> primary_failures(const FuzzReport& report) {
   return out;
 }
 
-std::string fuzz_text(const FuzzReport& report, const Palette& palette) {
-  const std::string headline = result_line(report.conclusion, palette);
-  std::string out = headline + unexpected_scenario_rows(report.outcome, palette);
+Document fuzz_document(const FuzzReport& report) {
+  Blocks out = unexpected_scenario_rows(report.outcome);
   const std::vector<const SavedFailure*> failures = primary_failures(report);
-  for (const SavedFailure* saved : failures) {
-    out += (out == headline ? "" : "\n") + saved_failure_text(report, *saved, palette);
-  }
+  for (const SavedFailure* saved : failures)
+    out += (out.empty() ? Blocks() : Gap{}) + failure_blocks(report, *saved);
   if (report.scenarios.size() == 1 && failures.size() == 1 && !failures[0]->steps.empty() &&
       !failures[0]->failure.expected && report.conclusion.status() == api::Status::failed &&
       report.outcome.resumed_runs == 0 && report.outcome.scenarios[0].nondeterministic.empty()) {
-    return out + old_rules_row(report.scenarios[0].scenario, palette) +
-           unfinished_row(report.outcome.scenarios[0].unfinished_seeds, palette);
+    return {report.conclusion, out + old_rules_row(report.scenarios[0].scenario) +
+                                   unfinished_row(report.outcome.scenarios[0].unfinished_seeds)};
   }
   const std::vector<SystemRange> systems = system_ranges(report.scenarios);
-  const bool several = systems.size() > 1;
   for (const SystemRange& system : systems) {
     const size_t i = system.first;
-    out += "\n" + (system.size() > 1 ? system_text(report, system, palette)
-                                     : scenario_text(report, i, palette));
-    out += coverage_hint_row(report.outcome.scenarios[i], palette);
+    out += Gap{} + (system.size() > 1 ? system_rows(report, system) : scenario_rows(report, i)) +
+           coverage_hint_row(report.outcome.scenarios[i]);
     for (const VerdictReason& reason : report.outcome.scenarios[i].objections) {
       if (reason.rule != VerdictRule::expectation) continue;
-      out += labelled(palette, "hint", "Try more runs, or add the faults that the bug needs.") +
-             older_rules_text(report.scenarios[i].scenario, palette);
+      out += row("hint", "Try more runs, or add the faults that the bug needs.") +
+             older_rules_text(report.scenarios[i].scenario);
     }
   }
-  out += (several ? "\n" : "") + totals_text(report, palette);
+  out += (systems.size() > 1 ? Gap{} : Blocks()) + totals_rows(report);
   // A long report repeats its result at the end, where a terminal leaves it in view.
-  return several || failures.size() > 1 ? out + "\n" + headline : out;
-}
-
-std::string fuzz_quiet_text(const FuzzReport& report, const Palette& palette) {
-  std::string out =
-      unwrapped_result(report.conclusion.status(), report.conclusion.summary, palette) +
-      unexpected_scenario_rows(report.outcome, palette);
-  for (const SavedFailure& saved : report.failures) {
-    const DistinctFailure& failure = saved.failure;
-    if (primary_of(report, saved) != nullptr) {
-      out += "  also " + failure.violation.property + " in " + count(failure.count, "run") + "\n";
-      continue;
-    }
-    out += report.scenarios[saved.scenario].scenario.name + ": " + failure.violation.property +
-           " in " + count(failure.count, "run") + (failure.expected ? ", as expected" : "") + ": " +
-           (saved.repro.empty() ? saved.trouble : failure.again) + "\n";
-    if (is_unfinished(failure.first)) out += "  " + failure.violation.reason + "\n";
-    if (saved.steps.needs) out += "  needs " + saved.steps.needs->text() + "\n";
-    if (!failure.expected && !failure.seed_command.empty())
-      out += "  " + seed_line(failure, palette);
-  }
-  for (size_t i = 0; i < report.scenarios.size(); ++i) {
-    const ScenarioOutcome& outcome = report.outcome.scenarios[i];
-    const Scenario& scenario = report.scenarios[i].scenario;
-    if (report.scenarios.size() > 1 && !outcome.as_expected &&
-        (outcome.failures.empty() || outcome.reach_missed)) {
-      out += scenario.name + ": " + conclude(outcome).summary + "\n";
-    }
-    for (const auto& [seed, what] : outcome.nondeterministic) {
-      out += scenario.name + ": nondeterminism, seed " + std::to_string(seed) + "\n";
-    }
-    out += unfinished_row(outcome.unfinished_seeds, palette) +
-           mutant_scenario_row(report.scenarios[i], palette);
-  }
-  return out;
-}
-
-std::string fuzz_json(const FuzzReport& report) {
-  return report_line([&](JsonWriter& out) { write_members(out, report); });
+  if (systems.size() > 1 || failures.size() > 1) out = VerdictLine{} + out + Gap{} + VerdictLine{};
+  return {report.conclusion, out};
 }
 
 void write_members(JsonWriter& out, const FuzzReport& report) {
@@ -468,7 +388,7 @@ void write_members(JsonWriter& out, const FuzzReport& report) {
   out.begin_array();
   for (size_t i = 0; i < report.scenarios.size(); ++i) write_scenario_member(out, report, i);
   out.end_array();
-  report.conclusion.write_members(out);
+
   write_evidence_members(out, report.conclusion.evidence);
   write_type_counts(out, report.conclusion.evidence);
   write_single_runs(out, outcome);

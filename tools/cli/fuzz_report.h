@@ -9,7 +9,7 @@
 
 #include "sim/explore/campaign/campaign.h"
 #include "sim/explore/campaign/conclude.h"
-#include "tools/cli/terminal.h"
+#include "tools/cli/document_text.h"
 
 namespace ordain::cli {
 
@@ -29,22 +29,17 @@ struct FuzzReport {
 };
 
 // Parts of a failure's report, which a single test prints too.
-std::string continue_lines(const Registry& registry, const SavedFailure& saved,
-                           const Palette& palette);
+Blocks continue_lines(const Registry& registry, const SavedFailure& saved);
 void write_size(JsonWriter& out, std::string_view key, const std::optional<StoryCounts>& counts,
                 std::optional<uint64_t> steps);
 
 // Returns the failures that are no part of another one, the unexpected violations first.
 std::vector<const SavedFailure*> primary_failures(const FuzzReport& report);
 
-std::string fuzz_text(const FuzzReport& report, const Palette& palette);
-// Returns the result, and the commands of each failure.
-std::string fuzz_quiet_text(const FuzzReport& report, const Palette& palette);
-std::string fuzz_json(const FuzzReport& report);
+Document fuzz_document(const FuzzReport& report);
 void write_members(JsonWriter& out, const FuzzReport& report);  // into an open object
 
 // Returns the row that names the file whose lines the violation's reason cites, if it cites any.
-std::string cited_history_line(const api::SavedFailure& saved, const Scenario& scenario,
-                               const Palette& palette);
+Blocks cited_history_line(const api::SavedFailure& saved, const Scenario& scenario);
 
 }  // namespace ordain::cli

@@ -50,9 +50,9 @@ class RunRecorder {
   Findings findings(const api::RunOutcome& run, const std::string& command) const {
     const cli::Palette plain;
     cli::RunReport report = cli::report_of(builtin_registry(), run, command);
-    report.timeline = story_ && report.shown == nullptr ? story_->text() : "";
+    if (story_ && report.shown == nullptr) report.timeline = cli::Drawing{story_->text()};
     std::string text = cli::header_text(run.scenario, std::to_string(run.result.seed), plain) +
-                       cli::report_text(report, plain);
+                       cli::text_of(cli::run_document(report, plain), plain);
     for (const Problem& warning : run.warnings) text += "warning: " + warning.text() + "\n";
     if (run.divergence) text += "the runs differ at " + run.divergence->text() + "\n";
     const bool conclusive = is_conclusive(run.status) && run.result.verdict != Verdict::undecided;
@@ -141,7 +141,10 @@ Reported<api::FuzzOutcome> Runner::fuzz(const api::FuzzOptions& options) const {
   api::set_seed_commands(registry_, outcome, command("run"));
   const cli::FuzzReport report{builtin_registry(), outcome.scenarios, outcome.campaign,
                                outcome.failures, outcome.options};
-  Findings findings{outcome.status, {}, is_conclusive(outcome.status), cli::fuzz_text(report, {})};
+  Findings findings{outcome.status,
+                    {},
+                    is_conclusive(outcome.status),
+                    cli::text_of(cli::fuzz_document(report), {})};
   for (const DistinctFailure& failure : outcome.campaign.scenarios.front().failures) {
     if (!failure.is_undecided()) findings.violations.push_back(failure.violation);
   }
@@ -163,7 +166,7 @@ Reported<api::ExploreOutcome> Runner::explore(const api::ExploreOptions& options
     findings.violations.push_back(path.violation);
     if (path.repro.empty() && path.no_repro.empty()) path.no_repro = "the command below saves one";
   }
-  findings.report = cli::explore_text(report, {}) + "reproduce  " + again + "\n";
+  findings.report = cli::text_of(cli::explore_document(report), {}) + "reproduce  " + again + "\n";
   findings.report += footer("explore()");
   return {std::move(outcome), std::move(findings)};
 }
@@ -185,11 +188,11 @@ Reported<api::ReplayOutcome> Runner::replay(api::ReplayOptions options) const {
 Reported<api::Judgement> check_history(const api::CheckRequest& request) {
   api::Judgement judgement = api::check(request);
   const api::Status status = api::status_of(judgement.answer);
-  Findings findings{
-      status,
-      {},
-      is_conclusive(status),
-      cli::check_text(request, judgement, cli::Palette(cli::ColourMode::never, stdout))};
+  const cli::Palette plain(cli::ColourMode::never, stdout);
+  Findings findings{status,
+                    {},
+                    is_conclusive(status),
+                    cli::text_of(cli::check_document(request, judgement, plain), plain)};
   if (status == api::Status::failed) {
     Violation& violation = findings.violations.emplace_back();
     violation.property = request.property.empty() ? judgement.property : request.property;

@@ -43,9 +43,8 @@ class Job {
   CommandLine suggest(const std::string& verb, const ScenarioOptions& source,
                       const Scenario& loaded, const ArgumentList& more = {}) const;
 
-  template <class Status>
-  Report report(Status status, const Forms& forms) const {
-    return make_report(output, static_cast<int>(status), forms);
+  Report report(Document document, const Members& members) const {
+    return make_report(output, std::move(document), members);
   }
 
   // A Procfile may name one too.

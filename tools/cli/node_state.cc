@@ -6,7 +6,6 @@
 #include "sim/base/text.h"
 #include "sim/base/typed_number.h"
 #include "tools/api/inspect.h"
-#include "tools/cli/reports/result_line.h"
 #include "tools/cli/state_text.h"
 #include "tools/files/program_folder.h"
 #include "tools/process/interrupt.h"
@@ -67,13 +66,12 @@ Report state_report(const PreparedRun& prepared, const StateOptions& options,
     export_program_folders({{names.node(state.node), state.folder}}, options.folder);
   }
   Report out = make_report(output, whole == nullptr ? 0 : static_cast<int>(whole->status()),
-                           {[&] {
-                              return state_text(state, scenario, scenario.seed, names,
-                                                output.palette(), before.get());
-                            },
-                            [&] { return state_json(state, scenario, scenario.seed, names); }});
+                           output.json() ? ""
+                                         : state_text(state, scenario, scenario.seed, names,
+                                                      output.palette(), before.get()),
+                           [&](JsonWriter& json) { write_state(json, state, scenario, names); });
   if (whole != nullptr && whole->status() == api::Status::undecided)
-    out.after.emplace_back(status_line(whole->status(), whole->summary, output.palette()));
+    out.errors = text_of(Document{*whole}, output.palette());
   return out;
 }
 

@@ -103,6 +103,12 @@ std::string labelled(const Palette& palette, std::string label, std::string_view
   return hanging(palette, palette.paint(Colour::dim, label), text, label.size());
 }
 
+std::string labelled_command(const Palette& palette, std::string label,
+                             const std::string& command) {
+  label.resize(std::max(kLabel, label.size() + 1), ' ');
+  return palette.paint(Colour::dim, label) + command + "\n";
+}
+
 std::string hanging_list(const Palette& palette, const std::string& head, std::string_view text,
                          size_t column) {
   std::string joined = harmless(text);

@@ -21,6 +21,8 @@ size_t line_count(std::string_view text);
 // Lines that begin with what they tell: a label, and text to the right of it.
 inline constexpr size_t kLabel = 11;
 std::string labelled(const Palette& palette, std::string label, std::string_view text);
+// A command is never wrapped, so that it can be copied.
+std::string labelled_command(const Palette& palette, std::string label, const std::string& command);
 
 // As hanging(), but keeps each short item of a list, and a short parenthesis, on one line.
 std::string hanging_list(const Palette& palette, const std::string& head, std::string_view text,

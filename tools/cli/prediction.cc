@@ -5,7 +5,6 @@
 #include "protocols/builtin.h"
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
-#include "tools/cli/paragraph.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/reports/json_report.h"
 
@@ -95,8 +94,8 @@ std::string Prediction::remark(const Scenario& scenario, const Reality& reality,
          "delays.";
 }
 
-std::string Prediction::text(const Palette& palette) const {
-  std::vector<std::vector<std::string>> table{{"", "simulated", "live", ""}};
+Blocks Prediction::blocks() const {
+  Cells table{{"", "simulated", "live", ""}};
   for (const Range& r : plain_.ranges) {
     table.push_back({r.name, range_text(r.unit, r.least, r.most), text_of(r.unit, r.real),
                      r.side() < 0   ? "below"
@@ -108,8 +107,7 @@ std::string Prediction::text(const Palette& palette) const {
   if (plain_.expected < plain_.runs) {
     about += "; " + std::to_string(plain_.runs - plain_.expected) + " did not pass";
   }
-  return labelled(palette, "simulated", about) + "\n" + table_text(table, palette) + "\n" +
-         wrapped(palette, remark_);
+  return row("simulated", about) + set_apart(Table{table}) + Paragraph{remark_};
 }
 
 void Prediction::write(JsonWriter& out) const {

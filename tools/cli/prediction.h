@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "sim/scenario/scenario.h"
+#include "tools/cli/document_text.h"
 #include "tools/cli/figures.h"
 
 namespace ordain::cli {
@@ -26,7 +27,7 @@ class Prediction {
   // Of one group. Simulates; throws Interrupted.
   Prediction(const Scenario& scenario, uint64_t seed, const Reality& reality, bool quiet);
 
-  std::string text(const Palette& palette) const;
+  Blocks blocks() const;
   void write(JsonWriter& out) const;  // an object
 
  private:

@@ -6,6 +6,7 @@
 #include "sim/base/strings.h"
 #include "sim/platform/handler_output.h"
 #include "sim/platform/supervisor.h"
+#include "sim/run/engine_version.h"
 #include "tools/cli/options/help_examples.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/terminal.h"
@@ -13,17 +14,28 @@
 namespace ordain::cli {
 
 void Report::add_error(const std::string& message, const std::string& guide) {
-  after.emplace_back(with_guide(message_lines(stderr, "error: ", message), guide));
+  errors += with_guide(message_lines(stderr, "error: ", message), guide);
 }
 
 void Report::add_file(std::optional<OutputFile>& file,
-                      const std::function<std::string()>& contents) {
+                      std::function<std::string(const Document&)> contents) {
   if (!file) return;
-  after.emplace_back([&file, text = contents()] { save_text(*file, text); });
+  saves.emplace_back([&file, text = std::move(contents)](const Document& whole) {
+    save_text(*file, text(whole));
+  });
 }
 
-Report make_report(const OutputOptions& output, int status, const Forms& forms) {
-  return {status, output.json() ? forms.json() : output.quiet ? forms.quiet() : forms.text()};
+Report make_report(const OutputOptions& output, Document document, const Members& members) {
+  Report out = make_report(output, static_cast<int>(document.status()), "", members);
+  out.document = std::move(document);
+  return out;
+}
+
+Report make_report(const OutputOptions& output, int status, std::string text,
+                   const Members& members) {
+  Report out{status, std::move(text)};
+  if (output.json()) out.members = json_members(members);
+  return out;
 }
 
 Printer::Printer() {
@@ -32,30 +44,51 @@ Printer::Printer() {
 
 void Printer::begin(const CommandLine& line, const OutputOptions& output) {
   line_ = line;
-  is_json_ = output.json();
-  people_ = output.people();
+  output_ = output;
 }
 
 int Printer::print(const Report& report) {
-  write_once(stdout, is_json_ ? with_warnings(report.output, report) : report.output);
-  for (const auto& step : report.after) {
-    if (const auto* warning = std::get_if<Warning>(&step)) warn({*warning});
-    if (const auto* lines = std::get_if<std::string>(&step)) note(*lines);
-    if (const auto* save = std::get_if<std::function<void()>>(&step)) (*save)();
+  Document document = report.document.value_or(Document{});
+  document.warnings = warnings_of(report);
+  const Palette palette = output_.palette();
+  if (output_.json() && report.members) {
+    write_once(stdout, json_of(report));
+  } else if (!report.document) {
+    write_once(stdout, report.output);
+  } else if (output_.format == "csv") {  // stdout has the rows
+    if (!document.conclusion.passed()) note(quiet_text(document, palette));
+  } else {
+    write_once(stdout, output_.quiet ? quiet_text(document, palette) : text_of(document, palette));
   }
+  warn(report.warnings);
+  note(report.errors);
+  for (const auto& save : report.saves) save(document);
   unreported_.clear();
   return report.status;
 }
 
-std::string Printer::with_warnings(std::string json, const Report& report) const {
-  std::vector<std::string> texts = unreported_;
-  for (const auto& step : report.after) {
-    const auto* warning = std::get_if<Warning>(&step);
-    if (warning != nullptr && !is_listed(warning->text, texts)) texts.push_back(warning->text);
+// Those that were shown since the last report, and those that will follow this one.
+std::vector<std::string> Printer::warnings_of(const Report& report) const {
+  std::vector<std::string> out = unreported_;
+  for (const Warning& warning : report.warnings) {
+    if (!is_listed(warning.text, out)) out.push_back(warning.text);
   }
-  if (texts.empty() || !json.starts_with('{')) return json;
-  const std::string key = json.starts_with("{\n") ? ",\n  \"warnings\": " : ",\"warnings\":";
-  return json.insert(json.find_last_not_of(" \n", json.rfind('}') - 1) + 1, key + to_json(texts));
+  return out;
+}
+
+// The engine is named because seeds and digests depend on it.
+std::string Printer::json_of(const Report& report) const {
+  const std::string ending = json_members([&](JsonWriter& out) {
+    if (report.document) {
+      report.document->conclusion.write_members(out);
+      out.field("summary", report.document->conclusion.summary);
+    }
+    out.field("engine", kEngineVersion);
+    if (const auto warnings = warnings_of(report); !warnings.empty())
+      out.field("warnings", warnings);
+  });
+  const std::string& own = report.members.value();
+  return fmt::format("{{{}{}{}}}\n", own, own.empty() ? "" : ",", ending);
 }
 
 void Printer::warn(const Warnings& warnings) {
@@ -72,20 +105,20 @@ void Printer::warn(const Warnings& warnings) {
 
 void Printer::note(std::string_view lines) { write_once(stderr, lines); }
 
-void Printer::stream(std::string_view lines) { write_once(people_, lines); }
+void Printer::stream(std::string_view lines) { write_once(output_.people(), lines); }
 
 void Printer::stream_unflushed(std::string_view lines) {
-  if (platform::own_stream(people_) != people_)
+  if (platform::own_stream(output_.people()) != output_.people())
     return stream(lines);  // a crash would lose the buffer
   const std::string bytes = terminal_bytes(lines);
-  std::fwrite(bytes.data(), 1, bytes.size(), people_);
+  std::fwrite(bytes.data(), 1, bytes.size(), output_.people());
 }
 
 void Printer::stream_csv(std::string_view row) {
   if (!platform::is_new_write()) return;
-  write_to(people_, row.substr(0, row.size() - 2));
-  std::fputc('\r', platform::own_stream(people_));  // write_to() would escape it
-  write_to(people_, "\n");
+  write_to(output_.people(), row.substr(0, row.size() - 2));
+  std::fputc('\r', platform::own_stream(output_.people()));  // write_to() would escape it
+  write_to(output_.people(), "\n");
 }
 
 }  // namespace ordain::cli

@@ -6,10 +6,11 @@
 #include <optional>
 #include <set>
 #include <string>
-#include <variant>
 #include <vector>
 
+#include "tools/cli/document_text.h"
 #include "tools/cli/options.h"
+#include "tools/cli/reports/json_report.h"
 #include "tools/files/output_file.h"
 #include "tools/files/warning_sink.h"
 
@@ -17,28 +18,24 @@ namespace ordain::cli {
 
 struct Report {
   int status = 0;
-  std::string output{};  // for stdout, in the chosen form
-  // What follows, in this order: warnings, lines for stderr, and the saving of files. A file that
-  // cannot be written thus does not cost the verdict.
-  std::vector<std::variant<Warning, std::string, std::function<void()>>> after{};
+  std::string output{};  // for stdout, of a command without a verdict, such as `list`
+  std::string errors{};  // lines for stderr, which follow the warnings
+  std::optional<Document> document{};
+  std::optional<std::string> members{};  // of its JSON object, besides the document's own
+  Warnings warnings{};
+  // These run last, so that a file that cannot be written does not cost the verdict.
+  std::vector<std::function<void(const Document&)>> saves{};
 
-  void add(const Warnings& warnings) {
-    after.insert(after.end(), warnings.begin(), warnings.end());
-  }
+  void add(const Warnings& more) { warnings.insert(warnings.end(), more.begin(), more.end()); }
   void add_error(const std::string& message, const std::string& guide = "");
-  void add_file(std::optional<OutputFile>& file, const std::function<std::string()>& contents);
+  void add_file(std::optional<OutputFile>& file,
+                std::function<std::string(const Document&)> contents);
 };
 
-// Only the chosen form is computed.
-struct Forms {
-  std::function<std::string()> text;
-  std::function<std::string()> json;
-  std::function<std::string()> quiet = text;
-};
-
-inline std::string no_text() { return ""; }
-
-Report make_report(const OutputOptions& output, int status, const Forms& forms);
+// Both write the members only for --format json.
+Report make_report(const OutputOptions& output, Document document, const Members& members);
+Report make_report(const OutputOptions& output, int status, std::string text,
+                   const Members& members);
 
 // While it exists, it also receives the warnings of the layers below.
 class Printer {
@@ -49,10 +46,8 @@ class Printer {
   void begin(const CommandLine& line, const OutputOptions& output);
   // Returns the report's status. A command over several files prints a report for each.
   int print(const Report& report);
-
-  // Returns a JSON object with the member "warnings", if there are any: those shown since the last
-  // report, and those that will follow this one. Any other JSON stays as it is.
-  std::string with_warnings(std::string json, const Report& report = {}) const;
+  // Returns the report's JSON object, with all its warnings. Requires its members.
+  std::string json_of(const Report& report) const;
 
   // These are for what cannot wait for the report.
   void warn(const Warnings& warnings);
@@ -62,9 +57,10 @@ class Printer {
   void stream_csv(std::string_view row);
 
  private:
+  std::vector<std::string> warnings_of(const Report& report) const;
+
   CommandLine line_;
-  bool is_json_ = false;
-  std::FILE* people_ = stdout;
+  OutputOptions output_;
   std::mutex mutex_;  // shrinking warns from its threads
   std::set<std::string> shown_;
   std::vector<std::string> unreported_;  // texts of the shown warnings

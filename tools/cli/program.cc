@@ -104,7 +104,7 @@ int run_command(const std::vector<std::string>& arguments, std::string_view buil
   if (!built_from.empty()) version += ", built from " + std::string(built_from);
   Parser parser(program_footer(), version);
   // This is no success, because a script may have lost its arguments.
-  if (arguments.empty()) return printer.print({kBadInput, "", {short_help(parser.app)}});
+  if (arguments.empty()) return printer.print({kBadInput, "", short_help(parser.app)});
   const std::vector<std::string> typed = with_help_as_option(parser.app, arguments);
   const CommandLine line = parser.expand(typed);
   try {
@@ -133,7 +133,7 @@ Report exception_report() {
   try {
     throw;
   } catch (const Interrupted&) {
-    return {kInterruptedStatus, "", {"interrupted\n"}};
+    return {kInterruptedStatus, "", "interrupted\n"};
   } catch (const InputError& error) {
     return error_report(error.what(), kBadInput, guide_of(error));
   } catch (const std::bad_alloc& error) {

@@ -5,7 +5,6 @@
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
 #include "tools/cli/reports/json_report.h"
-#include "tools/cli/reports/result_line.h"
 
 namespace ordain::cli {
 namespace {
@@ -91,17 +90,17 @@ void write_trial_members(JsonWriter& out, const api::ReplayOutcome& outcome) {
   out.field("searched_runs", outcome.searched_runs);
 }
 
-std::string total_row(const std::vector<api::Status>& results, const Palette& palette) {
+Blocks total_row(const std::vector<api::Status>& results) {
   size_t passed = 0, failed = 0;
   for (const api::Status status : results) {
     passed += status == api::Status::passed ? 1 : 0;
     failed += status == api::Status::failed ? 1 : 0;
   }
-  std::string total = count(results.size(), "repro") + ": " + std::to_string(passed) + " passed, " +
-                      std::to_string(failed) + " failed";
+  std::string total =
+      fmt::format("{}: {} passed, {} failed", count(results.size(), "repro"), passed, failed);
   if (const size_t others = results.size() - passed - failed; others > 0)
-    total += ", " + std::to_string(others) + " without a verdict";
-  return "\n" + labelled(palette, "total", total);
+    total += fmt::format(", {} without a verdict", others);
+  return Gap{} + row("total", total);
 }
 
 }  // namespace ordain::cli

@@ -22,6 +22,6 @@ std::optional<CommandLine> trial_command(const Job& job, const api::ReplayOutcom
 void write_trial_members(JsonWriter& out, const api::ReplayOutcome& outcome);
 
 // Returns the last row for the repros of a folder.
-std::string total_row(const std::vector<api::Status>& results, const Palette& palette);
+Blocks total_row(const std::vector<api::Status>& results);
 
 }  // namespace ordain::cli

@@ -73,7 +73,7 @@ void write_members(JsonWriter& out, const RunReport& report) {
   const std::string& undecided = is_overruled ? report.conclusion.summary : result.undecided;
   out.field("verdict", is_overruled ? Verdict::undecided : result.verdict);
   out.field("expected", report.expected() && !is_overruled);
-  report.conclusion.write_members(out);
+
   if (!undecided.empty()) out.field("undecided", undecided);
   out.key("violations");
   out.begin_array();

@@ -9,7 +9,6 @@
 #include "tools/cli/reports/configuration_rows.h"
 #include "tools/cli/reports/evidence_report.h"
 #include "tools/cli/reports/json_report.h"
-#include "tools/cli/reports/result_line.h"
 #include "tools/cli/reports/story_report.h"
 #include "tools/cli/run_job.h"
 #include "tools/cli/run_report.h"
@@ -21,15 +20,14 @@ constexpr uint64_t kMostPrinted = 20;  // failures, while the seeds run
 
 std::string seeds_summary(const std::string& name, api::Seeds seeds, uint64_t runs,
                           uint64_t unexpected, uint64_t undecided, const Conclusion& conclusion) {
-  const std::string first = std::to_string(seeds.first);
-  std::string counts = std::to_string(runs - unexpected) + " passed, " +
-                       std::to_string(unexpected - undecided) + " failed";
-  if (undecided > 0) counts += ", " + std::to_string(undecided) + " undecided";
+  std::string counts =
+      fmt::format("{} passed, {} failed", runs - unexpected, unexpected - undecided);
+  if (undecided > 0) counts += fmt::format(", {} undecided", undecided);
   if (unexpected == 0 && conclusion.status() == api::Status::undecided) counts = count(runs, "run");
-  return name +
-         (seeds.first == seeds.last ? ", seed " + first
-                                    : ", seeds " + first + " to " + std::to_string(seeds.last)) +
-         ": " + counts + conclusion.uncounted_reasons();
+  const std::string which = seeds.first == seeds.last
+                                ? fmt::format("seed {}", seeds.first)
+                                : fmt::format("seeds {} to {}", seeds.first, seeds.last);
+  return fmt::format("{}, {}: {}{}", name, which, counts, conclusion.uncounted_reasons());
 }
 
 std::string failed_seed_text(const RunResult& result, const Scenario& scenario) {
@@ -46,29 +44,35 @@ std::string failed_seed_text(const RunResult& result, const Scenario& scenario) 
   return text;
 }
 
-std::string seeds_text(const RunJob& job, const api::SeedsOutcome& outcome, int64_t wall_ms) {
-  const Palette& palette = job.palette;
-  std::string out =
-      status_line(outcome.status,
-                  seeds_summary(job.loaded().name, outcome.seeds, outcome.runs, outcome.unexpected,
-                                outcome.undecided, outcome.conclusion),
-                  palette);
-  if (const VerdictReason* first = outcome.conclusion.first_of_a_run()) {
-    out +=
-        labelled_command(palette, "reproduce", with_verify(job.seed_command(first->seed), *first));
-  }
-  out += old_rules_row(job.loaded(), palette);
-  out += unchecked_row(switched_off_properties(job.loaded(), job.registry), palette);
-  out += evidence_text(outcome.conclusion.evidence, outcome.runs, outcome.probes, palette);
+Document seeds_document(const RunJob& job, const api::SeedsOutcome& outcome,
+                        const std::vector<std::string>& unfinished, int64_t wall_ms) {
+  const Scenario& scenario = job.loaded();
+  const Conclusion& conclusion = outcome.conclusion;
+  Blocks out;
+  if (const VerdictReason* first = conclusion.first_of_a_run())
+    out += command_row("reproduce", with_verify(job.seed_command(first->seed), *first));
+  out += old_rules_row(scenario) + unchecked_row(switched_off_properties(scenario, job.registry)) +
+         evidence_rows(conclusion.evidence, outcome.runs, outcome.probes);
   if (job.command.verify) {
-    out += labelled(palette, "verified",
-                    "determinism check: " + std::to_string(outcome.verified) + " of " +
-                        count(outcome.runs, "run") + " repeated exactly");
+    out += row("verified", "determinism check: {} of {} repeated exactly", outcome.verified,
+               count(outcome.runs, "run"));
   }
-  out += labelled(
-      palette, "ran",
-      count(outcome.events, "event") + " in " + approximate_duration(milliseconds(wall_ms)));
-  return out;
+  out += row("ran", "{} in {}", count(outcome.events, "event"),
+             approximate_duration(milliseconds(wall_ms)))
+             .only_in(Medium::terminal) +
+         unfinished_row(unfinished);
+  if (!outcome.failures.empty()) {
+    const RunResult& first = outcome.failures.front().result;
+    const bool has_lost = conclusion.evidence.fault_kinds.contains("loss");
+    out += configuration_rows(job, job.command.scenario, scenario,
+                              FailedSeed{first.seed, first.violations, has_lost});
+  } else if (outcome.status == api::Status::undecided) {
+    out += configuration_rows(job, job.command.scenario, scenario, FailedSeed{job.seeds().first});
+  }
+  return {
+      with_summary(conclusion, seeds_summary(scenario.name, outcome.seeds, outcome.runs,
+                                             outcome.unexpected, outcome.undecided, conclusion)),
+      out};
 }
 
 void write_failed_seed(JsonWriter& out, const api::FailedSeed& failure) {
@@ -86,30 +90,28 @@ void write_failed_seed(JsonWriter& out, const api::FailedSeed& failure) {
   out.end_object();
 }
 
-std::string seeds_json(const RunJob& job, const api::SeedsOutcome& outcome,
-                       const std::vector<std::string>& unfinished, int64_t wall_ms) {
+void write_seeds(JsonWriter& out, const RunJob& job, const api::SeedsOutcome& outcome,
+                 const std::vector<std::string>& unfinished, int64_t wall_ms) {
   const Scenario& scenario = job.loaded();
-  return report_line([&](JsonWriter& out) {
-    out.field("scenario", scenario.name);
-    out.field("protocol", scenario.protocol);
-    write_old_rules(out, scenario);
-    out.field("runs", outcome.runs);
-    out.field("first_seed", std::to_string(outcome.seeds.first));
-    out.field("last_seed", std::to_string(outcome.seeds.last));
-    out.field("expected", outcome.runs - outcome.unexpected);
-    write_failed_seeds(out, outcome);
-    write_unfinished(out, unfinished);
-    out.field("events", outcome.events);
-    outcome.conclusion.write_members(out);
-    const auto unchecked = switched_off_properties(scenario, job.registry);
-    if (!unchecked.empty()) out.field("unchecked", unchecked);
-    write_evidence_members(out, outcome.conclusion.evidence);
-    write_story(out, outcome.conclusion.evidence.story);
-    out.field("faults_without_effect", outcome.conclusion.evidence.faults_without_effect());
-    write_probes(out, outcome.probes, outcome.conclusion.evidence);
-    out.field("interrupted", outcome.interrupted);
-    out.field("wall_ms", wall_ms);
-  });
+  out.field("scenario", scenario.name);
+  out.field("protocol", scenario.protocol);
+  write_old_rules(out, scenario);
+  out.field("runs", outcome.runs);
+  out.field("first_seed", std::to_string(outcome.seeds.first));
+  out.field("last_seed", std::to_string(outcome.seeds.last));
+  out.field("expected", outcome.runs - outcome.unexpected);
+  write_failed_seeds(out, outcome);
+  write_unfinished(out, unfinished);
+  out.field("events", outcome.events);
+
+  const auto unchecked = switched_off_properties(scenario, job.registry);
+  if (!unchecked.empty()) out.field("unchecked", unchecked);
+  write_evidence_members(out, outcome.conclusion.evidence);
+  write_story(out, outcome.conclusion.evidence.story);
+  out.field("faults_without_effect", outcome.conclusion.evidence.faults_without_effect());
+  write_probes(out, outcome.probes, outcome.conclusion.evidence);
+  out.field("interrupted", outcome.interrupted);
+  out.field("wall_ms", wall_ms);
 }
 
 }  // namespace
@@ -137,21 +139,10 @@ Report run_many(RunJob& job) {
       api::run_planned_seeds(job.registry, scenario, job.seeds(), options, plan);
   display.finish();
 
-  Report out = job.report(outcome.status,
-                          {[&] {
-                             return seeds_text(job, outcome, stopwatch.ms()) +
-                                    unfinished_row(unfinished, job.palette);
-                           },
-                           [&] { return seeds_json(job, outcome, unfinished, stopwatch.ms()); }});
-  if (!outcome.failures.empty()) {
-    const RunResult& first = outcome.failures.front().result;
-    const bool has_lost = outcome.conclusion.evidence.fault_kinds.contains("loss");
-    out.output += configuration_rows(job, job.command.scenario, scenario,
-                                     FailedSeed{first.seed, first.violations, has_lost});
-  } else if (outcome.status == api::Status::undecided) {
-    out.output +=
-        configuration_rows(job, job.command.scenario, scenario, FailedSeed{job.seeds().first});
-  }
+  const int64_t wall_ms = stopwatch.ms();
+  Report out = job.report(seeds_document(job, outcome, unfinished, wall_ms), [&](JsonWriter& json) {
+    write_seeds(json, job, outcome, unfinished, wall_ms);
+  });
   out.add(job.warnings_of(outcome.warnings, outcome.conclusion));
   job.files->add_junit(out, [&] {
     JunitSuite suite =

@@ -9,7 +9,6 @@
 #include "tools/cli/reports/failed_variant.h"
 #include "tools/cli/reports/failure_report.h"
 #include "tools/cli/reports/json_report.h"
-#include "tools/cli/reports/result_line.h"
 #include "tools/cli/reports/run_overview.h"
 #include "tools/cli/run_job.h"
 #include "tools/files/input_origins.h"
@@ -74,31 +73,31 @@ Report run_and_report(RunJob& job, const PreparedRun& prepared) {
   RunReport report = report_of(
       job.registry, run, repeating_command(job, scenario, run.divergence.has_value()), variable);
   report.verified = options.verify && !run.divergence;
-  report.timeline = timeline;
+  report.timeline = Drawing{timeline};
   report.is_brief = told.is_brief(scenario) && !needs_timeline(run);
   report.seed_token = told.seed_token;
   report.verbose = told.verbose;
   report.closing =
       told.why || !told.files.report.empty()
-          ? page_row(told.files.report, job.palette)
-          : labelled(job.palette, "next",
-                     "add --why to shrink this run, and --report FILE.html for its page");
+          ? page_row(told.files.report)
+          : row("next", "add --why to shrink this run, and --report FILE.html for its page");
   if (run.violation() != nullptr && run.violation()->property == kNoHang)
-    report.closing = page_row(told.files.report, job.palette);  // a hang is not shrunk
+    report.closing = page_row(told.files.report);  // a hang is not shrunk
   job.output_errors.attempt([&] { printer.write_report(run, report.replay); });
-  if (!job.output_errors.all.empty()) report.closing.clear();
+  if (!job.output_errors.all.empty()) report.closing = {};
 
   // Further settings would not apply to the run of a token or of a compared variant.
   const bool may_explain =
       !run.conclusion.passed() && told.seed_token.empty() && job.variants.empty();
-  const std::string explanation =
-      may_explain ? configuration_rows(job, job.command.scenario, job.loaded(), run.result) : "";
-  if (!explanation.empty() && told.files.report.empty()) report.closing.clear();
+  const Blocks explanation =
+      may_explain ? configuration_rows(job, job.command.scenario, job.loaded(), run.result)
+                  : Blocks();
+  if (!explanation.empty() && told.files.report.empty()) report.closing = {};
 
   Report out = make_report(report, job.output, stopwatch.ms());
-  out.output += explanation;
+  out.document->blocks += explanation;
   out.add(job.warnings_of(run.warnings, run.conclusion));
-  if (run.divergence) out.after.emplace_back(divergence_text(*run.divergence, run.names));
+  if (run.divergence) out.errors += divergence_text(*run.divergence, run.names);
   job.files->add_junit(out, report);
   return out;
 }
@@ -124,24 +123,20 @@ Report show_state(const RunJob& job, const PreparedRun& prepared) {
 
 Report report_lost_run(RunJob& job, const api::RunOutcome& run, const Scenario& repro) {
   const RunReport report = report_of(job.registry, run, repeating_command(job, repro));
-  const auto quiet = [&] { return result_line(run.conclusion, job.palette); };
-  const auto text = [&] {
-    return quiet() +
-           labelled(job.palette, "violated",
-                    run.violation()->property + ": " + run.violation()->reason) +
-           labelled_command(job.palette, "reproduce", report.replay) +
-           labelled(job.palette, "hint",
-                    "The run ended its process. To find the line, save the run with --save-repro, "
-                    "and `run` that file in a debugger.");
-  };
-  const auto members = [&](JsonWriter& out) { write_members(out, report); };
-  Report out = job.report(run.status, {text, [&] { return report_line(members); }, quiet});
+  const Blocks rows =
+      row("violated", "{}: {}", run.violation()->property, run.violation()->reason) +
+      command_row("reproduce", report.replay) +
+      row("hint",
+          "The run ended its process. To find the line, save the run with --save-repro, "
+          "and `run` that file in a debugger.");
+  Report out =
+      job.report({run.conclusion, rows}, [&](JsonWriter& json) { write_members(json, report); });
   RunOutputOptions others = job.command.told.files;
   const std::string path = std::exchange(others.repro, "");
   if (others.any())
     out.add({{"this run hangs or crashes, so only --save-repro and --junit write files"}});
   if (!path.empty()) {
-    out.after.emplace_back([&job, path, repro] {
+    out.saves.emplace_back([&job, path, repro](const Document&) {
       OutputFile file("--save-repro", path);
       save_repro_as_found(file, repro.tree, repro.source, job.registry);
     });

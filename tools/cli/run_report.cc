@@ -8,6 +8,7 @@
 #include "sim/explore/record/run_record.h"
 #include "sim/scenario/systems.h"
 #include "sim/story/story.h"
+#include "tools/cli/paragraph.h"
 #include "tools/cli/prediction.h"
 #include "tools/cli/reports/checked_text.h"
 #include "tools/cli/reports/evidence_report.h"
@@ -15,7 +16,6 @@
 #include "tools/cli/reports/fault_words.h"
 #include "tools/cli/reports/job_results.h"
 #include "tools/cli/reports/json_report.h"
-#include "tools/cli/reports/result_line.h"
 #include "tools/cli/reports/story_report.h"
 
 namespace ordain::cli {
@@ -26,19 +26,18 @@ constexpr size_t kAllListed = 7;
 constexpr size_t kListedOfMore = 5;
 
 std::string messages_text(const MessageCounts& messages) {
-  std::string out = std::to_string(messages.sent) + " sent, " + std::to_string(messages.delivered) +
-                    " delivered, " + std::to_string(messages.dropped) + " dropped";
-  if (messages.duplicated > 0) out += ", " + std::to_string(messages.duplicated) + " duplicated";
-  return out;
+  return fmt::format("{} sent, {} delivered, {} dropped", messages.sent, messages.delivered,
+                     messages.dropped) +
+         (messages.duplicated > 0 ? fmt::format(", {} duplicated", messages.duplicated) : "");
 }
 
 std::string operations_text(const RunReport& report) {
-  const auto& operations = report.result.operations;
-  std::string out =
-      std::to_string(operations.invoked) + " invoked: " + std::to_string(operations.ok) + " ok";
-  if (operations.failed > 0) out += ", " + std::to_string(operations.failed) + " failed";
-  if (report.unasked > 0) out += " (" + std::to_string(report.unasked) + " never sent)";
-  return out + ", " + std::to_string(operations.indeterminate) + " indeterminate";
+  const auto& [invoked, ok, failed, indeterminate] = report.result.operations;
+  if (invoked == 0) return "";
+  std::string out = fmt::format("{} invoked: {} ok", invoked, ok);
+  if (failed > 0) out += fmt::format(", {} failed", failed);
+  if (report.unasked > 0) out += fmt::format(" ({} never sent)", report.unasked);
+  return fmt::format("{}, {} indeterminate", out, indeterminate);
 }
 
 // Rounded to a tenth.
@@ -46,11 +45,12 @@ std::string disks_text(const RunReport& report) {
   std::string out = count(report.fdatasyncs, "fdatasync");
   const uint64_t tenths = (report.result.operations.ok * 20 / report.fdatasyncs + 1) / 2;
   if (tenths == 0) return out;
-  return out + ", " + std::to_string(tenths / 10) + "." + std::to_string(tenths % 10) +
-         " operations per fdatasync";
+  return fmt::format("{}, {}.{} operations per fdatasync", out, tenths / 10, tenths % 10);
 }
 
-std::string outputs_text(const std::map<std::string, Bytes>& files) {
+std::string outputs_text(const RunResult& result) {
+  const std::map<std::string, Bytes> files = saved_files(result.outputs);
+  if (files.empty()) return "";
   uint64_t bytes = 0;
   for (const auto& [name, contents] : files) bytes += contents.size();
   return count(files.size(), "file") + ", " + count(bytes, "byte") +
@@ -58,29 +58,27 @@ std::string outputs_text(const std::map<std::string, Bytes>& files) {
 }
 
 // Returns what to do about a simulated run that lacks the violation which its scenario expects.
-std::string missing_violation_text(const RunReport& report, const Palette& palette) {
+Blocks missing_violation_text(const RunReport& report) {
   const Expectation& expect = report.scenario.expect;
   if (expect.verdict != Verdict::violation || report.expected() || report.live ||
-      report.scenario.story || !report.headline.empty() ||
-      report.result.verdict == Verdict::undecided) {
-    return "";
+      report.scenario.story || report.is_replayed || report.result.verdict == Verdict::undecided) {
+    return {};
   }
-  return labelled(palette, "hint",
-                  "A seed may give another run after a change to the protocol or to Ordain. If the "
-                  "bug is still there, search for it with `" +
-                      suggested_command(report.registry, "fuzz", "SCENARIO").text() +
-                      "`, and keep the repro that it saves.") +
-         older_rules_text(report.scenario, palette);
+  return row("hint",
+             "A seed may give another run after a change to the protocol or to Ordain. If the "
+             "bug is still there, search for it with `" +
+                 suggested_command(report.registry, "fuzz", "SCENARIO").text() +
+                 "`, and keep the repro that it saves.") +
+         older_rules_text(report.scenario);
 }
 
-std::string verified_row(const RunReport& report, const Palette& palette) {
-  if (!report.verified) return "";
-  return labelled(palette, "verified",
-                  report.scenario.nodes.subject() == TestSubject::workload
-                      ? "determinism check: a cold start and a copy match step by step"
-                  : report.scenario.nodes.is_cluster_file()
-                      ? "determinism check: two processes of each node match step by step"
-                      : "determinism check: 2 of 2 reruns match event by event");
+Blocks verified_row(const RunReport& report) {
+  if (!report.verified) return {};
+  return row("verified", report.scenario.nodes.subject() == TestSubject::workload
+                             ? "determinism check: a cold start and a copy match step by step"
+                         : report.scenario.nodes.is_cluster_file()
+                             ? "determinism check: two processes of each node match step by step"
+                             : "determinism check: 2 of 2 reruns match event by event");
 }
 
 // Returns "" if the scenario's name already says which protocol it runs.
@@ -97,70 +95,98 @@ bool is_simulated_protocol(const RunReport& report) {
 }
 
 // Returns the rows below a run's overview.
-std::string brief_statistics(const RunReport& report, const Palette& palette) {
+Blocks brief_statistics(const RunReport& report, const Palette& palette) {
   const RunResult& result = report.result;
   const bool is_sampled = has_swarm(report.scenario);
-  std::string out = (is_sampled ? brief_job_results : job_results_text)(result.outputs, palette);
-  const auto add = [&](const char* label, const std::string& text) {
-    if (!text.empty()) out += labelled_list(palette, label, text);
-  };
-  if (const std::map<std::string, Bytes> files = saved_files(result.outputs); !files.empty())
-    add("output", outputs_text(files));
-  const std::string faults = faults_text(result, true);
-  const bool outlasts_job = !result.outputs.empty() && !result.struck.empty() && is_sampled;
-  const std::string period = " (in " + approximate_duration(result.virtual_time - Time{}) +
-                             ", including any after the job)";
-  add("faults", faults + (outlasts_job && !faults.empty() ? period : ""));
-  out += story_rows(report, palette);
-  add("checked", safety_text(report));
-  out += unchecked_row(unchecked_properties(report), palette);
-  add("liveness", liveness_text(report));
-  add("known", known_failures_text(result.known_failures, "time"));
-  if (!is_simulated_protocol(report)) add("coverage", missed_probes(result.probes));
-  add("digest", result.digest.hex() + " (a hash of all " + count(result.events, "event") + ")");
-  return out + old_rules_row(report.scenario, palette) + verified_row(report, palette);
+  std::string faults = faults_text(result, true);
+  if (!faults.empty() && !result.outputs.empty() && !result.struck.empty() && is_sampled) {
+    faults += fmt::format(" (in {}, including any after the job)",
+                          approximate_duration(result.virtual_time - Time{}));
+  }
+  return Drawing{(is_sampled ? brief_job_results : job_results_text)(result.outputs, palette)} +
+         list_row("output", outputs_text(result)) + list_row("faults", faults) +
+         story_rows(report) + list_row("checked", safety_text(report)) +
+         unchecked_row(unchecked_properties(report)) + list_row("liveness", liveness_text(report)) +
+         list_row("known", known_failures_text(result.known_failures, "time")) +
+         list_row("coverage", is_simulated_protocol(report) ? "" : missed_probes(result.probes)) +
+         list_row("digest", fmt::format("{} (a hash of all {})", result.digest.hex(),
+                                        count(result.events, "event"))) +
+         old_rules_row(report.scenario) + verified_row(report);
 }
 
-std::string statistics_text(const RunReport& report, const Palette& palette) {
+Blocks statistics_rows(const RunReport& report, const Palette& palette) {
   const RunResult& result = report.result;
-  std::string out = story_rows(report, palette) + old_rules_row(report.scenario, palette);
-  if (report.shows_other_run)
-    return out + report.workload_statistics + verified_row(report, palette);
+  Blocks out = story_rows(report) + old_rules_row(report.scenario);
+  if (report.shows_other_run) return out + report.workload_statistics + verified_row(report);
   if (report.is_brief || (report.shown != nullptr && !report.verbose))
-    return out + labelled(palette, "digest", result.digest.hex()) + verified_row(report, palette);
-  const auto add = [&](const char* label, const std::string& text) {
-    if (!text.empty()) out += labelled(palette, label, text);
-  };
+    return out + row("digest", result.digest.hex()) + verified_row(report);
   if (const Violation* violation = main_violation(report.scenario, result))
-    add("fingerprint", hex64(violation->fingerprint));
-  add("ran", format_seconds(result.virtual_time.ns) +
-                 (report.live ? " of real time, " : " of virtual time, ") +
-                 count(result.events, "event"));
-  add("messages", messages_text(result.messages));
-  out += job_results_text(result.outputs, palette);
-  if (const std::map<std::string, Bytes> files = saved_files(result.outputs); !files.empty())
-    add("output", outputs_text(files));
-  if (result.operations.invoked > 0) add("operations", operations_text(report));
-  out += report.workload_statistics;
-  if (report.fdatasyncs > 0) add("disks", disks_text(report));
-  if (report.state_in_memory) {
-    add("storage", "on tmpfs, where fdatasync does nothing; set TMPDIR to a disk");
-  }
-  add("sampled", sampled_text(report.scenario, result));
-  add("faults", faults_text(result));
-  out += unchecked_row(unchecked_properties(report), palette);
-  add("liveness", liveness_text(report));
-  add("known", known_failures_text(result.known_failures, "time"));
-  if (is_simulated_protocol(report)) {
-    out += coverage_rows(report, palette);
-  } else {
-    add("probes", counts_text(result.probes));
-    add("coverage", missed_probes(result.probes));
-  }
-  if (!report.live) add("digest", result.digest.hex());
-  out += verified_row(report, palette);
-  if (report.prediction != nullptr) out += report.prediction->text(palette);
+    out += row("fingerprint", hex64(violation->fingerprint));
+  out += row("ran", "{} of {} time, {}", format_seconds(result.virtual_time.ns),
+             report.live ? "real" : "virtual", count(result.events, "event")) +
+         row("messages", messages_text(result.messages)) +
+         Drawing{job_results_text(result.outputs, palette)} + row("output", outputs_text(result)) +
+         row("operations", operations_text(report)) + report.workload_statistics;
+  if (report.fdatasyncs > 0) out += row("disks", disks_text(report));
+  if (report.state_in_memory)
+    out += row("storage", "on tmpfs, where fdatasync does nothing; set TMPDIR to a disk");
+  out += row("sampled", sampled_text(report.scenario, result)) +
+         row("faults", faults_text(result)) + unchecked_row(unchecked_properties(report)) +
+         row("liveness", liveness_text(report)) +
+         row("known", known_failures_text(result.known_failures, "time"));
+  out += is_simulated_protocol(report) ? coverage_rows(report)
+                                       : row("probes", counts_text(result.probes)) +
+                                             row("coverage", missed_probes(result.probes));
+  out += row("digest", report.live ? "" : result.digest.hex()) + verified_row(report);
+  return report.prediction != nullptr ? out + report.prediction->blocks() : out;
+}
+
+Blocks mutant_rows(const RunReport& report) {
+  Blocks out;
+  for (const api::MutantActivity& mutant : report.planted)
+    out += row("mutant", mutant.text(report.names));
   return out;
+}
+
+Blocks blocks_of_violation(const RunReport& report, const Palette& palette) {
+  Blocks out = violation_rows(report);
+  if (!report.shows_other_run) out += mutant_rows(report);
+  out += Gap{} + report.timeline + Gap{};
+  if (report.shown != nullptr)
+    out += StepList{*report.shown, report.shows_other_run ? "shrunk" : "", report.verbose} + Gap{};
+  if (report.why != nullptr)
+    out += row("why", report.why->cause) + command_row("counterfactual", report.without);
+  return out + missing_violation_text(report) + statistics_rows(report, palette) +
+         command_row("reproduce", report.replay) + report.closing;
+}
+
+// The verdict follows the timeline, where a terminal leaves it in view.
+Blocks blocks_without_violation(const RunReport& report, const Palette& palette) {
+  const Blocks hint = missing_violation_text(report),
+               again = command_row("reproduce", report.replay);
+  if (report.is_brief || is_simulated_protocol(report)) {
+    return report.timeline +
+           (report.is_brief ? brief_statistics(report, palette)
+                            : Gap{} + statistics_rows(report, palette)) +
+           mutant_rows(report) + Gap{} + VerdictLine{} + hint + again;
+  }
+  return (report.verbose || report.live ? Gap{} : Blocks()) + VerdictLine{} + mutant_rows(report) +
+         hint + Gap{} + report.timeline + Gap{} + statistics_rows(report, palette) + Gap{} +
+         VerdictLine{} + again;
+}
+
+std::string brief_of(const RunReport& report) {
+  const RunResult& result = report.result;
+  std::string out =
+      fmt::format("{}, seed {}", report.scenario.name,
+                  report.seed_token.empty() ? std::to_string(result.seed) : report.seed_token);
+  if (!report.conclusion.passed() || result.verdict != Verdict::pass)
+    out += ": " + report.conclusion.summary;
+  for (const Violation& violation : result.violations)
+    out +=
+        "; " + (result.violations.size() > 1 ? violation.property + ": " : "") + violation.reason;
+  if (report.why != nullptr) out += "; why: " + report.why->cause;
+  return report.live ? out : out + "; digest " + result.digest.hex();
 }
 
 }  // namespace
@@ -203,22 +229,20 @@ std::string with_rounded_durations(std::string text) {
   return text;
 }
 
-std::string older_rules_text(const Scenario& scenario, const Palette& palette) {
-  if (scenario.tree.find("fault_semantics") != nullptr || scenario.repro() != nullptr) return "";
-  return labelled(
-      palette, "hint",
-      "A scenario for an earlier release may need that release's rules: add the key "
-      R"("fault_semantics" with its engine, such as "0.14" for Ordain 0.14. That is )"
-      R"("0.8" for Ordain 0.9, "0.4" for Ordain 0.4 to 0.8, and "0.3" for older ones.)");
+Blocks older_rules_text(const Scenario& scenario) {
+  if (scenario.tree.find("fault_semantics") != nullptr || scenario.repro() != nullptr) return {};
+  return row("hint",
+             "A scenario for an earlier release may need that release's rules: add the key "
+             R"("fault_semantics" with its engine, such as "0.14" for Ordain 0.14. That is )"
+             R"("0.8" for Ordain 0.9, "0.4" for Ordain 0.4 to 0.8, and "0.3" for older ones.)");
 }
 
-std::string old_rules_row(const Scenario& scenario, const Palette& palette) {
-  if (!scenario.rules().are_old()) return "";
-  return labelled(palette, "rules",
-                  R"(old rules apply ("fault_semantics": ")" +
-                      std::string(scenario.rules().name()) +
-                      R"x("); for the current ones, set that key to ")x" +
-                      std::string(EngineRules().name()) + '"');
+Blocks old_rules_row(const Scenario& scenario) {
+  if (!scenario.rules().are_old()) return {};
+  return row("rules", R"(old rules apply ("fault_semantics": ")" +
+                          std::string(scenario.rules().name()) +
+                          R"x("); for the current ones, set that key to ")x" +
+                          std::string(EngineRules().name()) + '"');
 }
 
 std::string counts_text(const std::map<std::string, uint64_t>& counts) {
@@ -263,43 +287,10 @@ std::string header_text(const Scenario& scenario, const std::string& seed, const
   return wrapped(palette, out + ", seed " + seed) + wrapped(palette, about, "  ") + "\n";
 }
 
-std::string report_text(const RunReport& report, const Palette& palette) {
-  if (!report.result.violations.empty()) {
-    return failure_text(report,
-                        missing_violation_text(report, palette) + statistics_text(report, palette),
-                        palette);
-  }
-  const std::string headline =
-      report.headline.empty() ? result_line(report.conclusion, palette) : report.headline;
-  std::string mutants;
-  for (const api::MutantActivity& mutant : report.planted)
-    mutants += labelled(palette, "mutant", mutant.text(report.names));
-  if (report.is_brief || is_simulated_protocol(report)) {
-    return report.timeline + (report.is_brief ? "" : "\n") +
-           (report.is_brief ? brief_statistics : statistics_text)(report, palette) + mutants +
-           "\n" + headline + missing_violation_text(report, palette) +
-           labelled_command(palette, "reproduce", report.replay);
-  }
-  const std::string result = headline + mutants + missing_violation_text(report, palette) + "\n";
-  return (report.timeline.empty() ? "\n" + result : result + report.timeline + "\n") +
-         statistics_text(report, palette) + "\n" + headline +
-         labelled_command(palette, "reproduce", report.replay);
-}
-
-std::string quiet_text(const RunReport& report, const Palette& palette) {
-  if (!report.headline.empty()) return report.headline;
-  std::string out =
-      painted(report.conclusion.status(), palette) + ": " + report.scenario.name + ", seed " +
-      (report.seed_token.empty() ? std::to_string(report.result.seed) : report.seed_token);
-  const bool plain_pass =
-      report.conclusion.reasons.empty() && report.result.verdict == Verdict::pass;
-  if (!plain_pass) out += ": " + report.conclusion.summary;
-  for (const Violation& violation : report.result.violations) {
-    const bool several = report.result.violations.size() > 1;
-    out += "; " + (several ? violation.property + ": " : "") + violation.reason;
-  }
-  if (report.why != nullptr) out += "; why: " + report.why->cause;
-  return out + (report.live ? "" : "; digest " + report.result.digest.hex()) + "\n";
+Document run_document(const RunReport& report, const Palette& palette) {
+  const auto blocks =
+      report.result.violations.empty() ? blocks_without_violation : blocks_of_violation;
+  return {report.conclusion, blocks(report, palette), report.is_replayed ? "" : brief_of(report)};
 }
 
 Report make_report(const RunReport& report, const OutputOptions& output, int64_t wall_ms) {
@@ -307,10 +298,7 @@ Report make_report(const RunReport& report, const OutputOptions& output, int64_t
     write_members(out, report);
     out.field("wall_ms", wall_ms);
   };
-  return make_report(
-      output, static_cast<int>(report.conclusion.status()),
-      {[&] { return report_text(report, output.palette()); }, [&] { return report_line(members); },
-       [&] { return quiet_text(report, output.palette()); }});
+  return make_report(output, run_document(report, output.palette()), members);
 }
 
 std::string divergence_text(const Divergence& divergence, const Names& names) {

@@ -13,6 +13,7 @@
 #include "sim/run/run.h"
 #include "sim/scenario/scenario.h"
 #include "tools/api/run_steps.h"
+#include "tools/cli/document_text.h"
 #include "tools/cli/options.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/printer.h"
@@ -39,9 +40,9 @@ struct RunReport {
   std::vector<std::string> by_hand = {};   // faults of a live run, as --set takes them
   bool state_in_memory = false;            // a live run's folder is on tmpfs
   // Follows the result; empty if the timeline was printed during the run.
-  std::string timeline = {};
-  std::string headline = {};  // replaces the result line, if the result is not the run's verdict
-  std::string workload_statistics = {};  // lines that follow the count of operations
+  Blocks timeline = {};
+  bool is_replayed = false;         // the conclusion is that of the replay, and not the run's own
+  Blocks workload_statistics = {};  // rows that follow the count of operations
   Conclusion conclusion = conclude(scenario, result);
   std::string seed_token = {};  // if one selected the run, which its numeric seed does not repeat
   // The counterexample. Its violation replaces the result's own.
@@ -49,7 +50,7 @@ struct RunReport {
   bool shows_other_run = false;  // `shown` is of the shrunk run, so the text omits most statistics
   bool is_brief = false;  // `timeline` is the overview (run_overview.h), and few rows follow it
   bool verbose = false;   // the steps have all their details
-  std::string closing{};  // the last rows of a failure's report, such as its page
+  Blocks closing{};       // the last rows of a failure's report, such as its page
   const RunRecord* record = nullptr;  // internal
 
   bool expected() const { return scenario.expect.met(result.verdict, result.violations); }
@@ -73,9 +74,9 @@ inline bool has_swarm(const Scenario& scenario) { return !scenario.swarm.empty()
 // Returns what the swarm drew: ranges of the scenario, then faults.
 std::vector<std::string> drawn_of(const RunReport& report);
 // Returns a hint for a scenario that misses its violation, unless it already selects its rules.
-std::string older_rules_text(const Scenario& scenario, const Palette& palette);
+Blocks older_rules_text(const Scenario& scenario);
 // Return the report's row and write the JSON member that name old rules; nothing for current ones.
-std::string old_rules_row(const Scenario& scenario, const Palette& palette);
+Blocks old_rules_row(const Scenario& scenario);
 void write_old_rules(JsonWriter& out, const Scenario& scenario);
 // Rounds each duration in the text: "every 1.808767865s" becomes "every 1.81s".
 std::string with_rounded_durations(std::string text);
@@ -83,8 +84,7 @@ std::string with_rounded_durations(std::string text);
 std::string header_text(const Scenario& scenario, const std::string& seed, const Palette& palette,
                         bool is_brief = false);
 // Returns all that follows the header.
-std::string report_text(const RunReport& report, const Palette& palette);
-std::string quiet_text(const RunReport& report, const Palette& palette);  // one line
+Document run_document(const RunReport& report, const Palette& palette);
 
 // Returns the report in the form that the options choose.
 Report make_report(const RunReport& report, const OutputOptions& output, int64_t wall_ms);

@@ -7,9 +7,9 @@
 #include "sim/platform/handler_output.h"
 #include "sim/run/export/event_text.h"
 #include "tools/api/seeds.h"
+#include "tools/cli/paragraph.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/reports/json_report.h"
-#include "tools/cli/reports/result_line.h"
 #include "tools/cli/reports/story_report.h"
 #include "tools/cli/run_job.h"
 
@@ -52,7 +52,7 @@ ListedResult run_listed(const RunJob& job, size_t index) {
   return {job, index, runs.conclusion, runs.runs, runs.probes, runs.warnings};
 }
 
-std::string listed_text(const ListedResult& result, const Palette& palette) {
+Blocks listed_rows(const ListedResult& result, const Palette& palette) {
   const Conclusion& conclusion = result.conclusion;
   const size_t width = api::name_of(conclusion.status()).size();
   const std::string head =
@@ -61,13 +61,13 @@ std::string listed_text(const ListedResult& result, const Palette& palette) {
   const bool is_plain = conclusion.reasons.empty() && result.runs == 1 &&
                         result.listed.scenario.expect.verdict == Verdict::pass;
   if (!is_plain) text += ": " + conclusion.summary;
-  std::string out = hanging(palette, head, text, kLabel);
-  out += story_rows(conclusion.evidence.story, palette);
+  Blocks out =
+      Drawing{hanging(palette, head, text, kLabel)} + story_rows(conclusion.evidence.story);
   if (conclusion.passed()) return out;
   const VerdictReason* first = conclusion.first_of_a_run();
   if (first != nullptr && (result.runs > 1 || !first->property.empty()))
-    out += labelled(palette, "", first->text);
-  return out + labelled_command(palette, "reproduce", result.reproduce());
+    out += row("", first->text);
+  return out + command_row("reproduce", result.reproduce());
 }
 
 // `listed` is more than the number of results after an interrupt.
@@ -85,30 +85,27 @@ Conclusion conclude_listed(const std::vector<ListedResult>& results, size_t list
        : status == api::Status::undecided ? undecided
                                           : failed);
   }
-  std::string text = count(listed, "scenario") + ": " + std::to_string(passed) + " passed, " +
-                     std::to_string(failed) + " failed";
-  if (undecided > 0) text += ", " + std::to_string(undecided) + " undecided";
+  std::string text =
+      fmt::format("{}: {} passed, {} failed", count(listed, "scenario"), passed, failed);
+  if (undecided > 0) text += fmt::format(", {} undecided", undecided);
   if (const size_t finished = passed + undecided + failed; finished < listed) {
     out.add({VerdictRule::completion, "interrupted after " + count(finished, "scenario")});
-    text += ", " + std::to_string(listed - finished) + " unfinished";
+    text += fmt::format(", {} unfinished", listed - finished);
   }
   out.summary = text;
   return out;
 }
 
-std::string listed_json(const std::vector<ListedResult>& results, const Conclusion& whole) {
-  return report_line([&](JsonWriter& out) {
-    write_objects(out, "scenarios", results, [&](const ListedResult& result) {
-      out.field("file", result.listed.source.path);
-      out.field("scenario", result.listed.scenario.name);
-      out.field("protocol", result.listed.scenario.protocol);
-      out.field("runs", result.runs);
-      out.field("first_seed", std::to_string(result.listed.seeds.first));
-      result.conclusion.write_members(out);
-      write_story(out, result.conclusion.evidence.story);
-      if (!result.conclusion.passed()) out.field("reproduce", result.reproduce());
-    });
-    whole.write_members(out);
+void write_listed(JsonWriter& out, const std::vector<ListedResult>& results) {
+  write_objects(out, "scenarios", results, [&](const ListedResult& result) {
+    out.field("file", result.listed.source.path);
+    out.field("scenario", result.listed.scenario.name);
+    out.field("protocol", result.listed.scenario.protocol);
+    out.field("runs", result.runs);
+    out.field("first_seed", std::to_string(result.listed.seeds.first));
+    result.conclusion.write_members(out);
+    write_story(out, result.conclusion.evidence.story);
+    if (!result.conclusion.passed()) out.field("reproduce", result.reproduce());
   });
 }
 
@@ -123,7 +120,7 @@ Report run_several(RunJob& job) {
       const Scenario& scenario = result.listed.scenario;
       const Conclusion& conclusion = result.conclusion;
       if (!job.output.quiet || !conclusion.passed())
-        job.printer.stream(listed_text(result, job.palette));
+        job.printer.stream(text_of(listed_rows(result, job.palette), job.palette));
       job.printer.warn(job.warnings_of(result.warnings, conclusion, i));
       if (conclusion.passed())
         job.printer.warn(
@@ -136,8 +133,7 @@ Report run_several(RunJob& job) {
   } catch (const Interrupted&) {  // the unfinished run does not count
   }
   const Conclusion whole = conclude_listed(results, job.scenarios.size());
-  Report out = job.report(whole.status(), {[&] { return result_line(whole, job.palette); },
-                                           [&] { return listed_json(results, whole); }});
+  Report out = job.report({whole}, [&](JsonWriter& json) { write_listed(json, results); });
   Conclusion skipped;
   skipped.add({VerdictRule::completion, "interrupted before the scenario finished"});
   for (size_t i = results.size(); i < job.scenarios.size(); ++i)

@@ -10,7 +10,6 @@
 #include "tools/cli/progress.h"
 #include "tools/cli/reports/failed_variant.h"
 #include "tools/cli/reports/json_report.h"
-#include "tools/cli/reports/result_line.h"
 #include "tools/cli/run_job.h"
 
 namespace ordain::cli {
@@ -44,43 +43,33 @@ class SweepReport {
     summary_ = runs_summary(job.loaded().name, job.seeds(), rows_.runs, outcome.conclusion);
   }
 
-  // Returns the result, and how to repeat the first run that did not pass.
-  std::string result() const {
-    std::string out = status_line(outcome_.status, summary_, palette_);
-    const api::SweepPoint* point = first_failing();
-    if (point == nullptr) return out;
-    const std::string& heading = point->measured.heading;
-    out += labelled(palette_, "first", (heading.empty() ? "" : heading + ", ") + failure(*point));
-    return out + labelled_command(palette_, "reproduce", command(*point));
+  Document document() const {
+    Blocks out;
+    if (const api::SweepPoint* point = first_failing()) {
+      const std::string& heading = point->measured.heading;
+      out = row("first", (heading.empty() ? "" : heading + ", ") + failure(*point)) +
+            command_row("reproduce", command(*point));
+    }
+    if (!outcome_.points.empty()) out += Gap{} + table_blocks();
+    for (const std::string& note : notes()) out += Paragraph{note};
+    return {with_summary(outcome_.conclusion, summary_), out};
   }
 
-  std::string text() const {
-    if (outcome_.points.empty()) return result();
-    report::Rows table = report::summary_table(rows_);
-    std::string legend = number_long_values(table);
-    for (const std::string& note : notes()) legend += wrapped(palette_, note);
-    return result() + "\n" + table_text(with_two_line_heading(table), palette_, 2) +
-           (legend.empty() ? "" : "\n" + legend);
-  }
-
-  std::string json(int64_t wall_ms) const {
-    return report_line([&](JsonWriter& out) {
-      out.field("scenario", job_.loaded().name);
-      out.field("first_seed", std::to_string(job_.seeds().first));
-      out.field("last_seed", std::to_string(job_.seeds().last));
-      out.field("outage_ns", job_.command.outage());
-      out.field("keys", rows_.keys);
-      write_objects(out, "points", outcome_.points, [&](const api::SweepPoint& point) {
-        out.field("values", point.values);
-        write_measurements(out, point.measured);
-        write_failed_seeds(out, point.runs);
-        if (point.runs.conclusion.first_of_a_run() != nullptr)
-          out.field("reproduce", command(point));
-      });
-      outcome_.conclusion.write_members(out);
-      out.field("interrupted", outcome_.status == api::Status::interrupted);
-      out.field("wall_ms", wall_ms);
+  void write(JsonWriter& out, int64_t wall_ms) const {
+    out.field("scenario", job_.loaded().name);
+    out.field("first_seed", std::to_string(job_.seeds().first));
+    out.field("last_seed", std::to_string(job_.seeds().last));
+    out.field("outage_ns", job_.command.outage());
+    out.field("keys", rows_.keys);
+    write_objects(out, "points", outcome_.points, [&](const api::SweepPoint& point) {
+      out.field("values", point.values);
+      write_measurements(out, point.measured);
+      write_failed_seeds(out, point.runs);
+      if (point.runs.conclusion.first_of_a_run() != nullptr) out.field("reproduce", command(point));
     });
+
+    out.field("interrupted", outcome_.status == api::Status::interrupted);
+    out.field("wall_ms", wall_ms);
   }
 
   report::PlotPage page() const {
@@ -151,16 +140,20 @@ class SweepReport {
     return table;
   }
 
-  // If the table is too wide, replaces the values with a row number and returns their list.
-  std::string number_long_values(report::Rows& table) const {
-    if (table_width(with_two_line_heading(table)) <= palette_.width()) return "";
+  // If the table is too wide for a terminal, it has row numbers, and a list has their values.
+  Blocks table_blocks() const {
+    Cells cells = report::summary_table(rows_);
+    Blocks whole = Table{cells};
     std::string legend;
-    for (size_t i = 0; i < table.size(); ++i) {
-      table[i].erase(table[i].begin() + 1, table[i].begin() + rows_.keys.size());
-      table[i][0] = i == 0 ? "" : "#" + std::to_string(i);
-      if (i > 0) legend += hanging(palette_, table[i][0] + "  ", rows_.runs[i - 1]->heading, 4);
+    const bool is_too_wide = table_width(with_two_line_heading(cells)) > palette_.width();
+    for (size_t i = 0; is_too_wide && i < cells.size(); ++i) {
+      cells[i].erase(cells[i].begin() + 1, cells[i].begin() + rows_.keys.size());
+      cells[i][0] = i == 0 ? "" : fmt::format("#{}", i);
+      if (i > 0) legend += hanging(palette_, cells[i][0] + "  ", rows_.runs[i - 1]->heading, 4);
     }
-    return legend;
+    return std::move(whole).only_in(Medium::file) +
+           (Table{with_two_line_heading(cells), 2} + Gap{} + Drawing{legend})
+               .only_in(Medium::terminal);
   }
 
   const RunJob& job_;
@@ -196,12 +189,9 @@ Report run_sweep(RunJob& job) {
   display.finish();
 
   const SweepReport report(job, options.keys, outcome);
-  Report out = job.output.format == "csv"
-                   ? csv_report(job.printer, by_seed ? nullptr : &report.rows(), outcome.status,
-                                report.result())
-                   : job.report(outcome.status, {[&] { return report.text(); },
-                                                 [&] { return report.json(stopwatch.ms()); },
-                                                 [&] { return report.result(); }});
+  if (job.output.format == "csv" && !by_seed) stream_csv(job.printer, report.rows());
+  Report out =
+      job.report(report.document(), [&](JsonWriter& json) { report.write(json, stopwatch.ms()); });
   out.add(job.warnings_of(outcome.warnings, outcome.conclusion));
   job.files->add_page(out, [&] { return report.page(); });
   job.files->add_junit(out, [&] { return report.suites(); });

@@ -10,6 +10,7 @@
 #include "sim/run/export/narrator.h"
 #include "sim/run/export/value_text.h"
 #include "tools/cli/paragraph.h"
+#include "tools/cli/reports/json_report.h"
 #include "tools/files/program_folder.h"
 
 namespace ordain::cli {
@@ -197,25 +198,24 @@ std::string state_text(const NodeState& state, const Scenario& scenario, uint64_
   return out;
 }
 
-std::string state_json(const NodeState& state, const Scenario& scenario, uint64_t seed,
-                       const Names& names) {
-  ordered_json out;
-  out["scenario"] = scenario.name;
-  out["seed"] = std::to_string(seed);
-  out["node"] = names.node(state.node);
-  out["event"] = state.event;
-  out["virtual_time_ns"] = state.time.ns;
-  out["up"] = state.up;
-  out["state"] = ordered_json::parse(state.now);
-  out["before"] = state.before.empty() ? ordered_json() : ordered_json::parse(state.before);
-  if (state.folder) out["files"] = file_sizes(*state.folder);
-  out["step"] = ordered_json::array();
-  for (const TraceEvent& event : state.step) {
-    out["step"].push_back({{"event", event.number},
-                           {"kind", std::string(enum_name(event.kind))},
-                           {"text", event_text(event, names)}});
-  }
-  return out.dump(2, ' ', false, ordered_json::error_handler_t::replace) + "\n";
+void write_state(JsonWriter& out, const NodeState& state, const Scenario& scenario,
+                 const Names& names) {
+  out.field("scenario", scenario.name);
+  out.field("seed", std::to_string(scenario.seed));
+  out.field("node", names.node(state.node));
+  out.field("event", state.event);
+  out.field("virtual_time_ns", state.time.ns);
+  out.field("up", state.up);
+  out.key("state");
+  out.number(state.now);  // writes any JSON value as it is spelled
+  out.key("before");
+  out.number(state.before.empty() ? "null" : state.before);
+  if (state.folder) out.field("files", file_sizes(*state.folder));
+  write_objects(out, "step", state.step, [&](const TraceEvent& event) {
+    out.field("event", event.number);
+    out.field("kind", event.kind);
+    out.field("text", event_text(event, names));
+  });
 }
 
 }  // namespace ordain::cli

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/base/json_writer.h"
 #include "sim/check/property.h"
 #include "sim/run/export/names.h"
 #include "sim/scenario/scenario.h"
@@ -19,7 +20,7 @@ using api::NodeState;
 std::string state_text(const NodeState& state, const Scenario& scenario, uint64_t seed,
                        const Names& names, const Palette& palette,
                        const FileImage* folder_before = nullptr);
-std::string state_json(const NodeState& state, const Scenario& scenario, uint64_t seed,
-                       const Names& names);
+void write_state(JsonWriter& out, const NodeState& state, const Scenario& scenario,
+                 const Names& names);
 
 }  // namespace ordain::cli

@@ -186,7 +186,7 @@ std::string RunPrinter::overview(const api::RunOutcome& run) const {
   RunReport report = report_of(job_.registry, run);
   report.is_brief = true;
   report.verified = true;  // reserves a line for that row, or for a replay's longer result
-  const std::string rest = header_ + summary + report_text(report, palette_);
+  const std::string rest = header_ + summary + text_of(run_document(report, palette_), palette_);
   return overview_text(run, tasks, summaries_.bundled(), rest, palette_) + summary;
 }
 

@@ -128,12 +128,20 @@ bool names_unknown_choice(const InputError& error) {
   return !error.problems().empty() && !error.problems().front().option.empty();
 }
 
+Report report_on(const Job& job, const CheckRequest& request, const CheckResult& result) {
+  return job.report(check_document(request, result.judgement, job.palette),
+                    [&](JsonWriter& out) { write_members(out, request, result); });
+}
+
 Report check_one_of_many(const Job& job, const CheckCommand& arguments, const CheckRequest& options,
                          const HistoryFile& file) {
   const auto unchecked = [&](const std::string& error, int status) {
-    Report out =
-        job.report(status, {[&] { return single_line(file.path) + ": not checked\n"; },
-                            [&] { return check_error_json_line(file.path, error, status); }});
+    Report out = make_report(job.output, status, single_line(file.path) + ": not checked\n",
+                             [&](JsonWriter& json) {
+                               json.field("history", file.path);
+                               json.field("error", error);
+                               json.field("status", status);
+                             });
     out.add_error(error);
     return out;
   };
@@ -141,9 +149,9 @@ Report check_one_of_many(const Job& job, const CheckCommand& arguments, const Ch
     if (file.problem) throw InputError(file.path, *file.problem);
     const CheckRequest request = with_history(options, file.path, arguments);
     const CheckResult result = timed_check(request);
-    return job.report(check_status(result.judgement.answer),
-                      {[&] { return check_text_line(request, result.judgement); },
-                       [&] { return check_json_line(request, result); }});
+    if (job.output.json()) return report_on(job, request, result);
+    return {static_cast<int>(api::status_of(result.judgement.answer)),
+            check_text_line(request, result.judgement)};
   } catch (const InputError& error) {
     if (names_unknown_choice(error)) throw;
     return unchecked((error.source().empty() ? file.path + ": " : "") + error.what(), 2);
@@ -184,7 +192,7 @@ Report check_many(const Job& job, const CheckCommand& arguments) {
   const std::string word = status == 2 || status == 3
                                ? "error"
                                : std::string(api::name_of(static_cast<api::Status>(status)));
-  return {status, "", {job.output.quiet ? "" : word + ": " + summary_of_checks(found, files)}};
+  return {status, "", job.output.quiet ? "" : word + ": " + summary_of_checks(found, files)};
 }
 
 class CheckJob : public JobOf<CheckCommand> {
@@ -197,11 +205,10 @@ class CheckJob : public JobOf<CheckCommand> {
     const CheckRequest request =
         with_history(request_of(command), command.histories.front(), command);
     const CheckResult result = timed_check(request);
-    Report out =
-        report(check_status(result.judgement.answer),
-               {[&] { return check_text(request, result.judgement, palette, output.quiet); },
-                [&] { return check_json(request, result); }});
-    out.add_file(page_, [&] { return report::check_page(result.judgement); });
+    Report out = report_on(*this, request, result);
+    if (page_)
+      out.add_file(page_,
+                   [result](const Document&) { return report::check_page(result.judgement); });
     return out;
   }
 

@@ -17,11 +17,10 @@
 #include "tools/cli/options.h"
 #include "tools/cli/options/ignored_options.h"
 #include "tools/cli/options/shared_options.h"
+#include "tools/cli/paragraph.h"
 #include "tools/cli/progress.h"
-#include "tools/cli/reports/counterexample_text.h"
 #include "tools/cli/reports/failure_report.h"
 #include "tools/cli/reports/json_report.h"
-#include "tools/cli/reports/result_line.h"
 #include "tools/cli/reports/story_report.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/scenario_files.h"
@@ -51,38 +50,27 @@ constexpr const char* kWhyProgramsAreNotExplored =
     "a program cannot be model-checked, because its states cannot be compared; explore a story, or "
     "use `fuzz` or `test --runs`";
 
-std::string rows_under(std::string label, const std::vector<std::string>& rows,
-                       const Palette& palette) {
-  std::string out;
-  for (const std::string& row : rows) out += labelled(palette, std::exchange(label, ""), row);
-  return out;
-}
-
-std::string failed_variation_text(const api::StoryFailure& failure, const Palette& palette) {
+Blocks failed_variation_text(const api::StoryFailure& failure) {
   std::string where = "with " + count(failure.faults.size(), "placed fault");
   if (failure.faults.empty())
     where = failure.is_as_written ? "when run as written" : "without a placed fault";
-  std::string out = failure.violations.empty()
-                        ? rows_under("undecided", {where, failure.undecided}, palette)
-                        : violated_rows(failure.violations.front(), where, failure.steps, palette);
+  Blocks out = failure.violations.empty()
+                   ? rows_under("undecided", {where, failure.undecided})
+                   : violated_rows(failure.violations.front(), where, failure.steps);
   const bool shows_other_run = failure.run && is_shrunk(*failure.run);
-  if (!failure.steps.empty())
-    out +=
-        "\n" + counterexample_text(failure.steps, shows_other_run ? "shrunk" : "", palette) + "\n";
+  out += set_apart(StepList{failure.steps, shows_other_run ? "shrunk" : ""});
   std::vector<std::string> placed = failure.faults;
   if (shows_other_run && !placed.empty()) placed.back() += " (in the run before shrinking)";
-  return out + rows_under("placed", placed, palette);
+  return out + rows_under("placed", placed);
 }
 
-std::string search_scope_text(const StoryCoverage& coverage, const Palette& palette) {
-  return labelled(palette, "faults", replace_all(join(coverage.kinds, ", "), "_", " ")) +
-         labelled(palette, "",
-                  "first faults are placed until " + format_seconds(coverage.last_point.ns) +
-                      "; outages and delays last " + format_duration(coverage.fault_length)) +
-         labelled(palette, "liveness",
-                  coverage.checks_liveness
-                      ? "each run ended with the liveness phase"
-                      : "not checked: it is off, or no such property is selected");
+Blocks search_scope_text(const StoryCoverage& coverage) {
+  return row("faults", replace_all(join(coverage.kinds, ", "), "_", " ")) +
+         row("", "first faults are placed until {}; outages and delays last {}",
+             format_seconds(coverage.last_point.ns), format_duration(coverage.fault_length)) +
+         row("liveness", coverage.checks_liveness
+                             ? "each run ended with the liveness phase"
+                             : "not checked: it is off, or no such property is selected");
 }
 
 void write_failed_variation(JsonWriter& out, const api::StoryFailure& failure) {
@@ -106,66 +94,60 @@ void write_levels(JsonWriter& out, const StoryCoverage& coverage) {
   out.end_array();
 }
 
-std::string variations_text(const Registry& registry, const api::ExploreStoryOutcome& outcome,
-                            const Palette& palette) {
+Blocks variation_rows(const Registry& registry, const api::ExploreStoryOutcome& outcome) {
   const StoryCoverage& coverage = outcome.coverage;
   const auto& failure = outcome.failure;
-  std::string out = result_line(outcome.conclusion, palette);
-  if (failure) out += failed_variation_text(*failure, palette);
+  Blocks out = failure ? failed_variation_text(*failure) : Blocks();
   if (!coverage.levels.empty()) {
-    if (failure || !outcome.conclusion.passed()) out += labelled(palette, "tried", coverage.text());
-    out += account_lines(outcome.conclusion.evidence.story, palette);
-    if (!failure) out += search_scope_text(coverage, palette);
+    if (failure || !outcome.conclusion.passed()) out += row("tried", coverage.text());
+    out += account_lines(outcome.conclusion.evidence.story);
+    if (!failure) out += search_scope_text(coverage);
   }
-  if (failure && !failure->shrunk_story.empty())
-    out += labelled_command(palette, "story", failure->shrunk_story);
+  if (failure) out += command_row("story", failure->shrunk_story);
   if (failure && !failure->repro.empty()) {
     const CommandLine replay = suggested_command(registry, "replay", failure->repro);
-    out += labelled_command(palette, "reproduce", replay.text()) +
-           debug_row(replay, failure->steps, palette);
+    out += command_row("reproduce", replay.text()) + debug_row(replay, failure->steps);
   }
   if (failure || !outcome.conclusion.passed() || coverage.cut_by == StoryCoverage::End::none)
     return out;
   const uint32_t more = coverage.complete_faults + 1;
-  return out + labelled(palette, "next",
-                        "--faults " + std::to_string(more) + " tries every placement of " +
-                            count(more, "fault") + ", and --seed another run");
+  return out + row("next", "--faults {} tries every placement of {}, and --seed another run", more,
+                   count(more, "fault"));
 }
 
-std::string variations_json(const Scenario& story, const api::ExploreStoryOutcome& outcome) {
+void write_variations(JsonWriter& out, const Scenario& story,
+                      const api::ExploreStoryOutcome& outcome) {
   const StoryCoverage& coverage = outcome.coverage;
   const api::StoryFailure failure = outcome.failure.value_or(api::StoryFailure{});
-  return report_line([&](JsonWriter& out) {
-    out.field("scenario", story.name);
-    out.field("protocol", story.protocol);
-    out.field("seed", std::to_string(story.seed));
-    out.field("expected", outcome.conclusion.passed());
-    outcome.conclusion.write_members(out);
-    write_levels(out, coverage);
-    out.field("complete_faults", coverage.complete_faults);
-    out.field("cut_by", coverage.cut_by);
-    out.field("runs", coverage.runs());
-    out.field("events", outcome.events);
-    out.field("kinds", coverage.kinds);
-    out.field("fault_length_ns", coverage.fault_length.ns);
-    out.field("last_point_ns", coverage.last_point.ns);
-    out.field("checks_liveness", coverage.checks_liveness);
-    out.field("skipped_entries", coverage.skipped_entries);
-    if (const auto& account = outcome.conclusion.evidence.story.account)
-      write_account(out, *account, AccountOf::campaign);
-    write_objects(out, "violations", failure.violations, [&](const Violation& violation) {
-      write_members(out, violation, outcome.names);
-      write_failed_variation(out, failure);
-    });
-    if (!failure.undecided.empty()) {
-      out.key("undecided_run");
-      out.begin_object();
-      out.field("reason", failure.undecided);
-      write_failed_variation(out, failure);
-      out.end_object();
-    }
-    out.field("wall_ms", outcome.wall_ms);
+  out.field("scenario", story.name);
+  out.field("protocol", story.protocol);
+  out.field("seed", std::to_string(story.seed));
+  out.field("expected", outcome.conclusion.passed());
+
+  write_levels(out, coverage);
+  out.field("complete_faults", coverage.complete_faults);
+  out.field("cut_by", coverage.cut_by);
+  out.field("runs", coverage.runs());
+  out.field("events", outcome.events);
+  out.field("kinds", coverage.kinds);
+  out.field("fault_length_ns", coverage.fault_length.ns);
+  out.field("last_point_ns", coverage.last_point.ns);
+  out.field("checks_liveness", coverage.checks_liveness);
+  out.field("skipped_entries", coverage.skipped_entries);
+  if (const auto& account = outcome.conclusion.evidence.story.account)
+    write_account(out, *account, AccountOf::campaign);
+  write_objects(out, "violations", failure.violations, [&](const Violation& violation) {
+    write_members(out, violation, outcome.names);
+    write_failed_variation(out, failure);
   });
+  if (!failure.undecided.empty()) {
+    out.key("undecided_run");
+    out.begin_object();
+    out.field("reason", failure.undecided);
+    write_failed_variation(out, failure);
+    out.end_object();
+  }
+  out.field("wall_ms", outcome.wall_ms);
 }
 
 struct ExploreCommand : Command {
@@ -240,11 +222,11 @@ void ExploreJob::add_page(Report& to, const std::optional<Scenario>& failing,
     if (page_) to.add({{"--report: no page is written, because there is no failing run"}});
     return;
   }
-  to.after.emplace_back([=, this] {
+  to.document->blocks += page_row(command.page);
+  to.saves.emplace_back([=, this](const Document&) {
     const std::string again =
         saved.empty() ? "" : suggested_command(registry, "replay", saved).text();
     if (page_) write_failure_page(registry, *page_, *failing, steps, again);
-    if (output.is_full_text()) printer.stream(page_row(command.page, palette));
   });
 }
 
@@ -264,11 +246,10 @@ Report ExploreJob::check_model() {
 
   const ExploreReport shown{outcome.scenario, outcome.result, outcome.counterexamples,
                             outcome.wall_ms};
+  Document document = explore_document(shown);
+  document.blocks += missed_mutants_rows(shown);
   Report out =
-      report(outcome.status,
-             {[&] { return explore_text(shown, palette) + missed_mutants_rows(shown, palette); },
-              [&] { return explore_json(shown, outcome.names); },
-              [&] { return explore_quiet_text(shown, palette); }});
+      report(document, [&](JsonWriter& json) { write_members(json, shown, outcome.names); });
   const auto& found = outcome.counterexamples;
   const api::Counterexample first = found.empty() ? api::Counterexample{} : found.front();
   add_page(out, first.timed_run, first.timed_steps, first.repro);
@@ -293,11 +274,9 @@ Report ExploreJob::vary_story() {
       api::explore_story_for_report(registry, loaded_, options);
   display.finish();
 
-  const std::string summary = loaded_.name + ": " + outcome.conclusion.summary;
-  Report out =
-      report(outcome.status, {[&] { return variations_text(registry, outcome, palette); },
-                              [&] { return variations_json(loaded_, outcome); },
-                              [&] { return unwrapped_result(outcome.status, summary, palette); }});
+  Report out = report({outcome.conclusion, variation_rows(registry, outcome),
+                       loaded_.name + ": " + outcome.conclusion.summary},
+                      [&](JsonWriter& json) { write_variations(json, loaded_, outcome); });
   const api::StoryFailure failure = outcome.failure.value_or(api::StoryFailure{});
   if (!interrupted()) add_page(out, failure.run, failure.steps, failure.repro);
   if (!add_trouble(out, failure.repro, failure.trouble)) return out;

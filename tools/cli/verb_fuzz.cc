@@ -159,20 +159,17 @@ Report shard_report(const Job& job, const api::FuzzOutcome& result, const Campai
     unfinished.insert(unfinished.end(), each.unfinished_seeds.begin(), each.unfinished_seeds.end());
   }
   const Shard& shard = options.shard;
-  const auto text = [&] {
-    return "shard " + std::to_string(shard.number) + "/" + std::to_string(shard.of) + ": " +
-           count(runs, "run") + ", " + count(failures, "distinct failure") +
-           "\n  report for `merge`: " + options.report +
-           "\n  `merge` gives the campaign's verdict, and saves the repros\n" +
-           (outcome.interrupted ? "  it was interrupted; the same command continues it\n" : "") +
-           (unfinished.empty() ? "" : "  unfinished seeds: " + join(unfinished, ", ") + "\n") +
-           (outcome.resumed_runs == 0 ? ""
-                                      : "  " + std::to_string(outcome.resumed_runs) +
-                                            " of these runs came from that file\n") +
-           (variables.empty() ? "" : "  chosen by " + join(variables, " and ") + "\n") +
-           (empty ? "  this shard is empty: the campaign has fewer blocks of runs than shards\n"
-                  : "");
-  };
+  std::string text = fmt::format(
+      "shard {}/{}: {}, {}\n  report for `merge`: {}\n"
+      "  `merge` gives the campaign's verdict, and saves the repros\n",
+      shard.number, shard.of, count(runs, "run"), count(failures, "distinct failure"),
+      options.report);
+  if (outcome.interrupted) text += "  it was interrupted; the same command continues it\n";
+  if (!unfinished.empty()) text += "  unfinished seeds: " + join(unfinished, ", ") + "\n";
+  if (outcome.resumed_runs > 0)
+    text += fmt::format("  {} of these runs came from that file\n", outcome.resumed_runs);
+  if (!variables.empty()) text += "  chosen by " + join(variables, " and ") + "\n";
+  if (empty) text += "  this shard is empty: the campaign has fewer blocks of runs than shards\n";
   const auto members = [&](JsonWriter& out) {
     out.field("shard", uint64_t{shard.number});
     out.field("of", uint64_t{shard.of});
@@ -186,8 +183,9 @@ Report shard_report(const Job& job, const api::FuzzOutcome& result, const Campai
     out.field("shard_variables", variables);
     if (outcome.resumed_runs > 0) out.field("resumed_runs", outcome.resumed_runs);
   };
-  return job.report(outcome.interrupted ? kInterruptedStatus : static_cast<int>(result.status),
-                    {text, [&] { return report_line(members); }});
+  return make_report(job.output,
+                     outcome.interrupted ? kInterruptedStatus : static_cast<int>(result.status),
+                     text, members);
 }
 
 // Some CI systems set a launcher's variables in every job, so those of a single task do not make a
@@ -264,7 +262,7 @@ Report FuzzJob::execute() {
   Report out = end_ ? end_->report_on(outcome)
                     : shard_report(*this, outcome, command.campaign, shard_variables_);
   if (const std::optional<FailedSeed> first = end_ ? first_failed_seed(outcome) : std::nullopt) {
-    out.output +=
+    out.document->blocks +=
         configuration_rows(*this, {command.paths.front(), request, command.scenario.inputs},
                            outcome.scenarios.front().scenario, *first);
   }

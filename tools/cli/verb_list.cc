@@ -172,13 +172,10 @@ std::string whole_text(const std::vector<Value>& rows, const Palette& palette) {
 Report rows_report(Value rows, const ListCommand& options) {
   rows.items = chosen(rows.items, options);
   const bool whole = options.whole || rows.items.size() <= kFewRows;
-  Report out = make_report(
-      options.output, 0,
-      {[&] { return (whole ? whole_text : brief_text)(rows.items, options.output.palette()); },
-       [&] { return write_value(rows); }});
+  if (options.output.json()) return {0, write_value(rows)};
+  Report out{0, (whole ? whole_text : brief_text)(rows.items, options.output.palette())};
   if (!whole && options.output.is_full_text())
-    out.after.emplace_back(std::to_string(rows.items.size()) + " " + options.what +
-                           "; add words to filter them\n");
+    out.errors = fmt::format("{} {}; add words to filter them\n", rows.items.size(), options.what);
   return out;
 }
 
@@ -282,7 +279,7 @@ Report list_system(const Protocol& protocol, const ListCommand& options) {
     sections.set("about", Value::string(protocol.about));
     return write_value(sections);
   };
-  return make_report(options.output, 0, {text, json});
+  return {0, options.output.json() ? json() : text()};
 }
 
 Report list(const Job& job, ListCommand& options) {

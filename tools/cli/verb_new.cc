@@ -113,7 +113,7 @@ Report write_new_scenario(const Job& job, const NewCommand& options) {
   const Value json = Value::object()
                          .with("protocol", Value::string(protocol.name))
                          .with("files", Value::strings({path}));
-  return job.report(0, {text, [&] { return write_value(json); }, no_text});
+  return make_report(job.output, 0, job.output.quiet ? "" : text(), members_of(json));
 }
 
 Report create(const Job& job, const NewCommand& options) {
@@ -125,8 +125,8 @@ Report create(const Job& job, const NewCommand& options) {
                          .with("folder", Value::string(folder))
                          .with("name", Value::string(project.name))
                          .with("files", Value::strings(project.files));
-  Report out = job.report(0, {[&] { return new_project_text(project, options); },
-                              [&] { return write_value(json); }, no_text});
+  Report out = make_report(
+      job.output, 0, job.output.quiet ? "" : new_project_text(project, options), members_of(json));
   // Any name makes a project, even one that suggests a file.
   if (!options.cluster && !job.output.quiet &&
       (folder.ends_with(".json") || is_listed(folder, {"story", "scenario"}))) {

@@ -25,7 +25,6 @@
 #include "tools/cli/reports/crash_report.h"
 #include "tools/cli/reports/failure_report.h"
 #include "tools/cli/reports/json_report.h"
-#include "tools/cli/reports/result_line.h"
 #include "tools/cli/reports/run_overview.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/subcommands.h"
@@ -90,7 +89,7 @@ class ReplayJob : public JobOf<ReplayCommand> {
   Replayed replay(const ToldRunOptions& printing);
   std::string summary_of(const api::ReplayOutcome& outcome) const;
   Report report_on(const Replayed& replayed);
-  std::string command_text(const Replayed& replayed, const std::string& again) const;
+  Blocks command_text(const Replayed& replayed, const std::string& again) const;
   void write_replay_members(JsonWriter& out, const Replayed& replayed,
                             const std::vector<std::string>& changed_files) const;
   CommandLine replay_command(const Scenario& run, const ArgumentList& more = {}) const {
@@ -204,12 +203,12 @@ ReplayJob::Replayed ReplayJob::replay(const ToldRunOptions& printing) {
 }
 
 // Returns the text below the headline for a lone command. `again` is the command of this replay.
-std::string ReplayJob::command_text(const Replayed& replayed, const std::string& again) const {
+Blocks ReplayJob::command_text(const Replayed& replayed, const std::string& again) const {
   const api::RunOutcome& run = replayed.outcome.run;
-  const std::string stack = replayed.stack ? stack_lines(*replayed.stack, {}, palette) : "";
-  std::string text = replayed_command_text(run, stack, replay_command(run.scenario), palette);
+  const Blocks stack = replayed.stack ? stack_lines(*replayed.stack, {}) : Blocks();
+  Blocks text = replayed_command_text(run, stack, replay_command(run.scenario));
   if (!text.empty() || !command.expect_pass || replayed.outcome.conclusion.passed()) return text;
-  return labelled_command(palette, "reproduce", again);
+  return command_row("reproduce", again);
 }
 
 std::string ReplayJob::summary_of(const api::ReplayOutcome& outcome) const {
@@ -257,44 +256,44 @@ Report ReplayJob::report_on(const Replayed& replayed) {
                     : command.lenient   ? "--lenient"
                                         : "--strict"});
   const CommandLine again = replay_command(run.scenario, mode);
-  RunReport shown = report_of(
-      registry, run, command_last(trial_command(*this, outcome, command.scenario).value_or(again)),
-      run.cause && !command.scenario.request.unshrunk
-          ? std::optional(suggest("run", command.scenario, run.scenario))
-          : std::nullopt);
-  shown.conclusion = conclusion_ = outcome.conclusion;
-  shown.timeline = replayed.timeline;
+  const std::optional<CommandLine> trial = trial_command(*this, outcome, command.scenario);
+  RunReport shown = report_of(registry, run, command_last(trial.value_or(again)),
+                              run.cause && !command.scenario.request.unshrunk
+                                  ? std::optional(suggest("run", command.scenario, run.scenario))
+                                  : std::nullopt);
+  conclusion_ = outcome.conclusion;
+  shown.conclusion = with_summary(conclusion_, summary_of(outcome));
+  shown.is_replayed = true;
+  if (replayed.stack)
+    shown.timeline = stack_lines(*replayed.stack, replay_command(run.scenario)) + Gap{};
+  shown.timeline += Drawing{replayed.timeline};
   shown.is_brief = told.is_brief(run.scenario) && !needs_timeline(run);
   shown.verbose = told.verbose;
   if (shown.shown != nullptr && !shown.shows_other_run)
-    shown.closing = debug_row(replay_command(run.scenario), *shown.shown, palette);
-  if (output_errors.all.empty()) shown.closing += page_row(told.files.report, palette);
-  if (replayed.stack)
-    shown.timeline.insert(
-        0, stack_lines(*replayed.stack, replay_command(run.scenario), palette) + "\n");
+    shown.closing = debug_row(replay_command(run.scenario), *shown.shown);
+  if (output_errors.all.empty()) shown.closing += page_row(told.files.report);
   const std::vector<std::string> changed_files =
       report_changed_files(*this, outcome, command.expect_pass);
 
-  const std::string summary = summary_of(outcome);
-  const bool reproduced = !command.expect_pass && outcome.status == api::Status::passed;
-  const auto quiet = [&] {
-    return reproduced ? palette.paint(Colour::yellow, kReproduced) + ": " + summary + "\n"
-                      : unwrapped_result(outcome.status, summary, palette);
-  };
-  const auto text = [&] {
-    shown.headline = (reproduced ? reproduced_line : status_line)(outcome.status, summary, palette);
-    if (outcome.in_worker) return shown.headline + lost_run_rows(run, palette);
-    if (!is_lone_command() || told.timeline || told.why) return report_text(shown, palette);
-    return shown.headline + command_text(replayed, shown.replay);
-  };
+  Document document{shown.conclusion};
+  if (outcome.in_worker) {
+    document.blocks = lost_run_rows(run);
+  } else if (!is_lone_command() || told.timeline || told.why) {
+    document = run_document(shown, palette);
+  } else {
+    document.blocks = command_text(replayed, shown.replay);
+  }
+  document.is_of_replay = !command.expect_pass;
+  // The typed command is all that would follow the verdict.
+  if (output.quiet && !trial) document.blocks = {};
   const auto members = [&](JsonWriter& out) {
     write_members(out, shown);
     write_replay_members(out, replayed, changed_files);
   };
-  Report out =
-      report(outcome.conclusion.status(), {text, [&] { return report_line(members); }, quiet});
-  if (output.json()) out.after.emplace_back(quiet());
-  if (run.divergence) out.after.emplace_back(divergence_text(*run.divergence, run.names));
+  Report out = report(document, members);
+  if (output.json())
+    out.errors = quiet_text({document.conclusion, {}, "", document.is_of_replay}, palette);
+  if (run.divergence) out.errors += divergence_text(*run.divergence, run.names);
   return out;
 }
 
@@ -352,7 +351,8 @@ Report ReplayJob::replay_each() {
     results.push_back(one.conclusion_.status());
   }
   const bool has_total = command.expect_pass && !output.json();
-  return {static_cast<int>(conclusion_.status()), has_total ? total_row(results, palette) : ""};
+  return {static_cast<int>(conclusion_.status()),
+          has_total ? text_of(total_row(results), palette) : ""};
 }
 
 ReplayJob::ReplayJob(ReplayCommand& parsed, Printer& to) : JobOf(parsed, to) {

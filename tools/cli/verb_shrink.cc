@@ -17,13 +17,10 @@
 #include "tools/cli/options.h"
 #include "tools/cli/options/fault_options.h"
 #include "tools/cli/options/shared_options.h"
-#include "tools/cli/paragraph.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/reports/command_report.h"
-#include "tools/cli/reports/counterexample_text.h"
 #include "tools/cli/reports/failure_report.h"
 #include "tools/cli/reports/json_report.h"
-#include "tools/cli/reports/result_line.h"
 #include "tools/cli/subcommands.h"
 #include "tools/files/write_repro.h"
 #include "tools/process/interrupt.h"
@@ -58,8 +55,8 @@ class ShrinkJob : public JobOf<ShrinkCommand> {
   Report execute() override;
   std::optional<api::ShrinkAndSave> work() const;  // nothing: out of time
   Report report_out_of_time() const;
-  std::string text_of(const api::ShrinkAndSave& done) const;
-  std::string json_of(const api::ShrinkAndSave& done) const;
+  Document document_of(const api::ShrinkAndSave& done) const;
+  void write(JsonWriter& out, const api::ShrinkAndSave& done) const;
 
   const Stopwatch stopwatch_;
   Scenario failing_;
@@ -97,105 +94,89 @@ std::optional<api::ShrinkAndSave> ShrinkJob::work() const {
 }
 
 Report ShrinkJob::report_out_of_time() const {
-  Conclusion ended;
-  ended.add(VerdictReason{VerdictRule::limits,
-                          "--time ended before a smaller run was found, so nothing is saved"});
-  const auto members = [&](JsonWriter& out) {
-    out.field("scenario", failing_.name);
-    ended.write_members(out);
-  };
-  return report(ended.status(), {[&] { return result_line(ended, palette); },
-                                 [&] { return report_line(members); }});
+  return report({concluded(api::Status::undecided,
+                           "--time ended before a smaller run was found, so nothing is saved")},
+                [&](JsonWriter& out) { out.field("scenario", failing_.name); });
 }
 
-std::string ShrinkJob::text_of(const api::ShrinkAndSave& done) const {
-  const ShrinkOutcome& outcome = done.outcome;
-  if (!outcome.recurs) {
-    return done.error
-               ? ""
-               : result_line({"there is nothing to shrink", {{VerdictRule::replay}}}, palette);
-  }
-  const std::string effort =
-      count(outcome.replays, "replay") + "; " +
-      (outcome.minimal     ? "no single part can be removed"
-       : outcome.in_budget ? "a smaller counterexample may exist"
-                           : "stopped early (see --time, --replays and --steps)");
-  const Violation& violation = outcome.violation;
-  Conclusion ended;
-  if (interrupted()) ended.add(api::interruption());
-  const std::string result = reproduced_line(
-      ended.status(),
-      std::string(is_undecided_label(violation) ? "the undecided run" : "the violation") +
-          ", shrunk from " + std::to_string(outcome.original.events) + " to " +
-          count(outcome.shrunk.events, "event"),
-      palette);
-  std::string text = result + violated_rows(violation, "at " + format_seconds(violation.time.ns),
-                                            outcome.steps, palette);
-  const StepDetail detail = command.verbose ? StepDetail::full : StepDetail::brief;
-  if (!output.quiet) text += "\n" + counterexample_text(outcome.steps, "", palette, detail) + "\n";
+Blocks shrunk_story_blocks(const ShrinkOutcome& outcome) {
   const Value& story = outcome.shrunk_story ? *outcome.shrunk_story : outcome.scenario;
-  if (story.at_pointer("/events/0") != nullptr && !output.quiet) {
-    const bool has_more =
-        story.at_pointer("/faults/0") != nullptr || story.find("overrides") != nullptr;
-    text += has_more ? "The shrunk story, without the other faults and choices in its file:\n"
-                     : "The shrunk story:\n";
-    for (const Value& entry : story.find("events")->items)
-      text += wrapped(palette, write_value_inline(entry), "  ");
-    text += "\n";
-  }
-  if (command.diagram) text += "```mermaid\n" + outcome.mermaid + "```\n\n";
-  if (command.verbose) {
-    text += labelled(palette, "before", api::size_text(outcome.original));
-    text += labelled(palette, "after", api::size_text(outcome.shrunk));
-  }
-  text += labelled(palette, "search", effort);
-  if (done.error) return text;
-  if (!done.shrunk_story.empty()) text += labelled_command(palette, "story", done.shrunk_story);
-  if (!outcome.in_budget) {
-    const char* budget = shrinking::more_replays(program.names_programs());
-    text += labelled_command(palette, "continue",
-                             suggested_command(registry, "shrink", path_).text() + budget);
-  }
-  if (command.verbose && !outcome.slipped.empty()) {
-    text += labelled(palette, "also seen",
-                     "other violations, with their fingerprints: " + join(outcome.slipped, ", "));
-  }
-  const CommandLine replay = suggested_command(registry, "replay", path_);
-  text += labelled_command(palette, "reproduce", command_last(replay));
-  if (output.quiet) return text;
-  return text + debug_row(replay, outcome.steps, palette) +
-         page_row(interrupted() ? "" : command.page, palette);
+  if (story.at_pointer("/events/0") == nullptr) return {};
+  const bool has_more =
+      story.at_pointer("/faults/0") != nullptr || story.find("overrides") != nullptr;
+  Quote entries;
+  for (const Value& entry : story.find("events")->items)
+    entries.lines.push_back(write_value_inline(entry));
+  return Paragraph{has_more ? "The shrunk story, without the other faults and choices in its file:"
+                            : "The shrunk story:"} +
+         entries + Gap{};
 }
 
-std::string ShrinkJob::json_of(const api::ShrinkAndSave& done) const {
+Document ShrinkJob::document_of(const api::ShrinkAndSave& done) const {
   const ShrinkOutcome& outcome = done.outcome;
-  return report_line([&](JsonWriter& out) {
-    out.field("scenario", failing_.name);
-    out.field("recurs", outcome.recurs);
-    if (outcome.recurs) {
-      out.field("property", outcome.violation.property);
-      out.field("fingerprint", hex64(outcome.violation.fingerprint));
-      write_size(out, "original", api::counts_of(outcome.original), outcome.original.steps);
-      out.field("original_digest", outcome.original_digest.hex());
-      write_size(out, "shrunk", api::counts_of(outcome.shrunk), outcome.shrunk.steps);
-      out.field("replays", outcome.replays);
-      out.field("by_steps", outcome.by_steps);
-      out.field("steps_replayed", outcome.steps_replayed);
-      out.field("slips", outcome.slips);
-      out.field("minimal", outcome.minimal);
-      out.field("in_budget", outcome.in_budget);
-      out.key("repro");
-      done.error ? out.null() : out.string(path_);
-      if (!done.shrunk_story.empty()) out.field("shrunk_story", done.shrunk_story);
-      out.field("story", outcome.story);
-      out.field("mermaid", outcome.mermaid);
-      out.key("counterexample");
-      outcome.steps.write(out, "virtual_time_ns");
-    } else {
-      out.field("found", outcome.found);
+  if (!outcome.recurs)
+    return {{"there is nothing to shrink", {{VerdictRule::replay, outcome.found}}}};
+  const Violation& violation = outcome.violation;
+  Blocks out = violated_rows(violation, "at " + format_seconds(violation.time.ns), outcome.steps) +
+               Gap{} + StepList{outcome.steps, "", command.verbose} + Gap{} +
+               shrunk_story_blocks(outcome);
+  if (command.diagram) out += Drawing{"```mermaid\n" + outcome.mermaid + "```\n"} + Gap{};
+  if (command.verbose)
+    out += row("before", api::size_text(outcome.original)) +
+           row("after", api::size_text(outcome.shrunk));
+  out += row("search", "{}; {}", count(outcome.replays, "replay"),
+             outcome.minimal     ? "no single part can be removed"
+             : outcome.in_budget ? "a smaller counterexample may exist"
+                                 : "stopped early (see --time, --replays and --steps)");
+  if (!done.error) {
+    out += command_row("story", done.shrunk_story);
+    if (!outcome.in_budget) {
+      const char* budget = shrinking::more_replays(program.names_programs());
+      out += command_row("continue", suggested_command(registry, "shrink", path_).text() + budget);
     }
-    out.field("wall_ms", stopwatch_.ms());
-  });
+    if (command.verbose && !outcome.slipped.empty())
+      out += row("also seen",
+                 "other violations, with their fingerprints: " + join(outcome.slipped, ", "));
+    const CommandLine replay = suggested_command(registry, "replay", path_);
+    out += command_row("reproduce", command_last(replay)) + debug_row(replay, outcome.steps) +
+           page_row(interrupted() ? "" : command.page);
+  }
+  const std::string summary = fmt::format(
+      "the {}, shrunk from {} to {}", is_undecided_label(violation) ? "undecided run" : "violation",
+      outcome.original.events, count(outcome.shrunk.events, "event"));
+  return {.conclusion =
+              concluded(interrupted() ? api::Status::interrupted : api::Status::passed, summary),
+          .blocks = out,
+          .is_of_replay = true};
+}
+
+void ShrinkJob::write(JsonWriter& out, const api::ShrinkAndSave& done) const {
+  const ShrinkOutcome& outcome = done.outcome;
+  out.field("scenario", failing_.name);
+  out.field("recurs", outcome.recurs);
+  if (outcome.recurs) {
+    out.field("property", outcome.violation.property);
+    out.field("fingerprint", hex64(outcome.violation.fingerprint));
+    write_size(out, "original", api::counts_of(outcome.original), outcome.original.steps);
+    out.field("original_digest", outcome.original_digest.hex());
+    write_size(out, "shrunk", api::counts_of(outcome.shrunk), outcome.shrunk.steps);
+    out.field("replays", outcome.replays);
+    out.field("by_steps", outcome.by_steps);
+    out.field("steps_replayed", outcome.steps_replayed);
+    out.field("slips", outcome.slips);
+    out.field("minimal", outcome.minimal);
+    out.field("in_budget", outcome.in_budget);
+    out.key("repro");
+    done.error ? out.null() : out.string(path_);
+    if (!done.shrunk_story.empty()) out.field("shrunk_story", done.shrunk_story);
+    out.field("story", outcome.story);
+    out.field("mermaid", outcome.mermaid);
+    out.key("counterexample");
+    outcome.steps.write(out, "virtual_time_ns");
+  } else {
+    out.field("found", outcome.found);
+  }
+  out.field("wall_ms", stopwatch_.ms());
 }
 
 Report ShrinkJob::execute() {
@@ -211,10 +192,8 @@ Report ShrinkJob::execute() {
                          suggested_command(registry, "replay", path_).text());
     });
   }
-  Report out = report(!outcome.recurs ? 1
-                      : interrupted() ? kInterruptedStatus
-                                      : 0,
-                      {[&] { return text_of(*done); }, [&] { return json_of(*done); }});
+  Report out = report(document_of(*done), [&](JsonWriter& json) { write(json, *done); });
+  if (done->error && !outcome.recurs) out.document.reset();
   if (outcome.recurs || done->error) return out;
   const bool is_lost_run = outcome.violation.property == kNoHang ||
                            (failing_.repro() != nullptr && api::needs_worker(failing_));

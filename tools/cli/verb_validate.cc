@@ -112,7 +112,7 @@ Report validate(Job& job, const ValidateCommand& command) {
                               .with("problems", std::move(problems)));
   }
   if (status == 0) inputs.check_all_used();
-  return job.report(status, {no_text, [&] { return write_value(files); }});
+  return {status, job.output.json() ? write_value(files) : ""};
 }
 
 }  // namespace

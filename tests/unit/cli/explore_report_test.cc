@@ -17,9 +17,10 @@ class ExploreReportTest : public testing::Test {
   }
 
   ExploreReport report() const { return {scenario_, result_, {}, 1}; }
-  std::string text() const { return explore_text(report(), Palette()); }
+  std::string text() const { return text_of(explore_document(report()), Palette()); }
   nlohmann::json json() const {
-    return nlohmann::json::parse(explore_json(report(), Names(3, {})));
+    return nlohmann::json::parse(
+        json_line([&](JsonWriter& out) { write_members(out, report(), Names(3, {})); }));
   }
   bool says(const std::string& part) const { return text().find(part) != std::string::npos; }
 
@@ -43,7 +44,8 @@ TEST_F(ExploreReportTest, OneOfWhichAPropertyCouldNotJudgeAllIsUndecided) {
   EXPECT_EQ(json()["complete"], false);
   EXPECT_EQ(json()["undecided"], "linearizable: too many orders");
   EXPECT_EQ(json()["expected"], false);
-  EXPECT_NE(explore_quiet_text(report(), Palette()).find("too many orders"), std::string::npos);
+  EXPECT_NE(quiet_text(explore_document(report()), Palette()).find("too many orders"),
+            std::string::npos);
 }
 
 TEST_F(ExploreReportTest, NeedsNoRegistryForAMissedMutant) {

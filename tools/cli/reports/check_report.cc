@@ -2,41 +2,13 @@
 
 #include <algorithm>
 #include <chrono>
-#include <nlohmann/json.hpp>
 
-#include "sim/run/engine_version.h"
 #include "sim/run/export/event_text.h"
-#include "tools/cli/reports/result_line.h"
+#include "tools/cli/paragraph.h"
+#include "tools/cli/reports/json_report.h"
 
 namespace ordain::cli {
 namespace {
-
-using nlohmann::ordered_json;
-
-ordered_json check_object(const CheckRequest& request, const CheckResult& result) {
-  const Judgement& judgement = result.judgement;
-  ordered_json out;
-  out["history"] = request.path;
-  out["model"] = judgement.model;
-  if (!judgement.verdict.empty()) out["verdict"] = judgement.verdict;
-  for (const auto& [level, answer] : judgement.levels) out[level] = name_of(answer);
-  out["anomalies"] = ordered_json::array();
-  for (const auto& anomaly : judgement.anomalies)
-    out["anomalies"].push_back(
-        {{"name", anomaly.name}, {"cycle", anomaly.cycle}, {"explanation", anomaly.explanation}});
-  out["notes"] = judgement.history.notes;
-  out["operations"] = judgement.operations;
-  out["steps"] = judgement.steps;
-  out["wall_ms"] = result.wall_ms;
-  out["status"] = check_status(judgement.answer);
-  out["engine"] = kEngineVersion;
-  return out;
-}
-
-// Bytes of a history that are not UTF-8 become replacement characters. An indent of -1 is one line.
-std::string dump_check_object(const ordered_json& object, int indent) {
-  return object.dump(indent, ' ', false, ordered_json::error_handler_t::replace) + "\n";
-}
 
 std::string operations_as_model(const Judgement& judgement) {
   return count(judgement.operations, "operation") +
@@ -74,48 +46,52 @@ CheckResult timed_check(const CheckRequest& request) {
   return out;
 }
 
-int check_status(Answer answer) { return static_cast<int>(api::status_of(answer)); }
-
-std::string check_text(const CheckRequest& request, const Judgement& judgement,
-                       const Palette& palette, bool is_quiet) {
+Document check_document(const CheckRequest& request, const Judgement& judgement,
+                        const Palette& palette) {
   const std::string verdict = verdict_words(request, judgement);
   const std::string checked = operations_as_model(judgement);
-  std::string out = unwrapped_result(
-      api::status_of(judgement.answer),
-      is_quiet ? request.path + ": " + checked + ": " + verdict : verdict, palette);
+  // A page draws the levels and the anomalies.
+  std::string levels;
   for (const auto& [level, answer] : judgement.levels)
-    out += "  " + level + ": " + name_of(answer) + "\n";
-  if (is_quiet) return out;
+    levels += fmt::format("  {}: {}\n", level, name_of(answer));
+  Blocks out = Drawing{levels};
   for (const auto& anomaly : judgement.anomalies) {
     const bool repeats_result =
         judgement.levels.empty() && (anomaly.name == verdict || anomaly.name == "undecided");
-    if (!repeats_result) out += "\n" + palette.paint(Colour::bold, anomaly.name) + "\n";
-    out += message_lines(stdout, "  ", anomaly.explanation);
+    if (!repeats_result) out += Gap{} + Drawing{palette.paint(Colour::bold, anomaly.name) + "\n"};
+    out += Drawing{message_lines(stdout, "  ", anomaly.explanation)};
   }
-  if (!judgement.anomalies.empty()) out += "\n";
-  out += labelled_command(palette, "history", request.path) + labelled(palette, "checked", checked);
+  if (!judgement.anomalies.empty()) out += Gap{};
+  out += command_row("history", request.path) + row("checked", checked);
   for (const std::string& note : judgement.history.notes)
-    out += message_lines(stdout, "note: ", note);
-  return out;
+    out += Drawing{message_lines(stdout, "note: ", note)} + row("note", note).only_in(Medium::file);
+  return {concluded(api::status_of(judgement.answer), verdict), out,
+          fmt::format("{}: {}: {}", request.path, checked, verdict)};
 }
 
-std::string check_json(const CheckRequest& request, const CheckResult& result) {
-  return dump_check_object(check_object(request, result), 2);
+void write_members(JsonWriter& out, const CheckRequest& request, const CheckResult& result) {
+  const Judgement& judgement = result.judgement;
+  out.field("history", request.path);
+  out.field("model", judgement.model);
+  if (!judgement.verdict.empty()) out.field("verdict", judgement.verdict);
+  for (const auto& [level, answer] : judgement.levels)
+    out.field(level, std::string(name_of(answer)));
+  write_objects(out, "anomalies", judgement.anomalies, [&](const auto& anomaly) {
+    out.field("name", anomaly.name);
+    out.field("cycle", anomaly.cycle);
+    out.field("explanation", anomaly.explanation);
+  });
+  out.field("notes", judgement.history.notes);
+  out.field("operations", judgement.operations);
+  out.field("steps", judgement.steps);
+  out.key("wall_ms");
+  out.number(fmt::format("{:.3f}", result.wall_ms));
 }
 
 std::string check_text_line(const CheckRequest& request, const Judgement& judgement) {
-  const std::string summary =
-      operations_as_model(judgement) + ": " + verdict_words(request, judgement);
-  return single_line(request.path) + ": " +
-         unwrapped_result(api::status_of(judgement.answer), summary, Palette());
-}
-
-std::string check_json_line(const CheckRequest& request, const CheckResult& result) {
-  return dump_check_object(check_object(request, result), -1);
-}
-
-std::string check_error_json_line(const std::string& path, const std::string& error, int status) {
-  return dump_check_object({{"history", path}, {"error", error}, {"status", status}}, -1);
+  return fmt::format("{}: {}: {}: {}\n", single_line(request.path),
+                     api::name_of(api::status_of(judgement.answer)), operations_as_model(judgement),
+                     verdict_words(request, judgement));
 }
 
 }  // namespace ordain::cli

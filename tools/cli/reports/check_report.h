@@ -5,6 +5,8 @@
 
 #include <string>
 
+#include "sim/base/json_writer.h"
+#include "tools/cli/document_text.h"
 #include "tools/cli/options.h"
 
 namespace ordain::cli {
@@ -17,16 +19,11 @@ struct CheckResult {
 };
 
 CheckResult timed_check(const CheckRequest& request);
-int check_status(Answer answer);  // 0, 1 or 4
 
-// The report on a single file.
-std::string check_text(const CheckRequest& request, const Judgement& judgement,
-                       const Palette& palette, bool is_quiet = false);
-std::string check_json(const CheckRequest& request, const CheckResult& result);
-
-// The line for one of many files. Each JSON object has the file's own exit status as "status".
+Document check_document(const CheckRequest& request, const Judgement& judgement,
+                        const Palette& palette);
+void write_members(JsonWriter& out, const CheckRequest& request, const CheckResult& result);
+// Returns the line for one of many files.
 std::string check_text_line(const CheckRequest& request, const Judgement& judgement);
-std::string check_json_line(const CheckRequest& request, const CheckResult& result);
-std::string check_error_json_line(const std::string& path, const std::string& error, int status);
 
 }  // namespace ordain::cli

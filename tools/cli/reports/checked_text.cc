@@ -110,9 +110,9 @@ std::vector<std::string> unchecked_properties(const RunReport& report) {
   return switched_off_properties(report.scenario, report.registry, report.result.struck);
 }
 
-std::string unchecked_row(const std::vector<std::string>& properties, const Palette& palette) {
-  if (properties.empty()) return "";
-  return labelled(palette, "unchecked", "once a server is Byzantine: " + some_of(properties));
+Blocks unchecked_row(const std::vector<std::string>& properties) {
+  if (properties.empty()) return {};
+  return row("unchecked", "once a server is Byzantine: " + some_of(properties));
 }
 
 std::string safety_text(const RunReport& report) {
@@ -158,19 +158,19 @@ std::string liveness_text(const RunReport& report) {
          (report.result.faults.empty() ? " in a final check" : " after the faults ended");
 }
 
-std::string coverage_rows(const RunReport& report, const Palette& palette) {
+Blocks coverage_rows(const RunReport& report) {
   std::map<std::string, std::string> descriptions;
   visit_properties(report, [&](const PropertyEntry& entry, const ClusterPlan&) {
     descriptions[entry.name] = entry.about;
   });
-  std::string out;
+  Blocks out;
   for (const bool is_reached : {true, false}) {
     const char* label = is_reached ? "reached" : "unreached";
     for (const auto& [name, times] : report.result.probes) {
       if ((times > 0) != is_reached) continue;
       const std::string text = descriptions[name].empty() ? words(name) : descriptions[name];
-      out += labelled(palette, std::exchange(label, ""),
-                      is_reached ? text + " (" + count(times, "time") + ")" : text);
+      out += row(std::exchange(label, ""),
+                 is_reached ? text + " (" + count(times, "time") + ")" : text);
     }
   }
   return out;

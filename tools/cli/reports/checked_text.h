@@ -12,8 +12,8 @@ std::string safety_text(const RunReport& report);
 std::string liveness_text(const RunReport& report);
 // Returns the properties that a Byzantine server has switched off.
 std::vector<std::string> unchecked_properties(const RunReport& report);
-std::string unchecked_row(const std::vector<std::string>& properties, const Palette& palette);
+Blocks unchecked_row(const std::vector<std::string>& properties);
 // Describes each probe, with its count.
-std::string coverage_rows(const RunReport& report, const Palette& palette);
+Blocks coverage_rows(const RunReport& report);
 
 }  // namespace ordain::cli

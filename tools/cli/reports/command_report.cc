@@ -2,8 +2,6 @@
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
-#include "tools/cli/paragraph.h"
-#include "tools/cli/reports/result_line.h"
 #include "tools/programs/prepared_cluster.h"
 
 namespace ordain::cli {
@@ -17,20 +15,19 @@ std::string faults_of_command(const Scenario& scenario) {
   return join(out, ",");
 }
 
-std::string command_end_text(uint64_t seed, const std::string& reason, const Palette& palette) {
-  return wrapped(palette, "With seed " + std::to_string(seed) + ", " + reason);
+Blocks command_end_text(uint64_t seed, const std::string& reason) {
+  return set_apart(Paragraph{fmt::format("With seed {}, {}", seed, reason)});
 }
 
-std::string command_debug_row(const CommandLine& replay, const Palette& palette) {
-  return labelled_command(palette, "debug", command_last(replay.with("--debug", "job")));
+Blocks command_debug_row(const CommandLine& replay) {
+  return command_row("debug", command_last(replay.with("--debug", "job")));
 }
 
-std::string replayed_command_text(const api::RunOutcome& run, const std::string& stack_rows,
-                                  const CommandLine& replay, const Palette& palette) {
+Blocks replayed_command_text(const api::RunOutcome& run, const Blocks& stack_rows,
+                             const CommandLine& replay) {
   const std::string& reason = run.violation() ? run.violation()->reason : run.result.undecided;
-  if (reason.empty()) return "";
-  return "\n" + command_end_text(run.result.seed, reason, palette) + "\n" + stack_rows +
-         command_debug_row(replay, palette);
+  if (reason.empty()) return {};
+  return command_end_text(run.result.seed, reason) + stack_rows + command_debug_row(replay);
 }
 
 }  // namespace ordain::cli

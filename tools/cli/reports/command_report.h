@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "tools/cli/terminal.h"
+#include "tools/cli/document_text.h"
 #include "tools/files/command_line.h"
 
 namespace ordain::cli {
@@ -19,14 +19,14 @@ std::string faults_of_command(const Scenario& scenario);
 
 // Returns the paragraph that says how the run of this seed ended. `reason` is that of its
 // violation, or why it is undecided.
-std::string command_end_text(uint64_t seed, const std::string& reason, const Palette& palette);
+Blocks command_end_text(uint64_t seed, const std::string& reason);
 
 // Returns the row that opens a saved run in a debugger. `replay` is the command that repeats it.
-std::string command_debug_row(const CommandLine& replay, const Palette& palette);
+Blocks command_debug_row(const CommandLine& replay);
 
-// Returns the text below the headline of `replay`, or "" for a pass. A lone command has no timeline
-// or statistics that are worth reading.
-std::string replayed_command_text(const api::RunOutcome& run, const std::string& stack_rows,
-                                  const CommandLine& replay, const Palette& palette);
+// Returns the text below the headline of `replay`, or nothing for a pass. A lone command has no
+// timeline or statistics that are worth reading.
+Blocks replayed_command_text(const api::RunOutcome& run, const Blocks& stack_rows,
+                             const CommandLine& replay);
 
 }  // namespace ordain::cli

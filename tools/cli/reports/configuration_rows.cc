@@ -10,8 +10,6 @@
 #include "sim/scenario/has_mutants.h"
 #include "sim/scenario/systems.h"
 #include "tools/api/slow_network.h"
-#include "tools/cli/paragraph.h"
-#include "tools/cli/reports/result_line.h"
 
 namespace ordain::cli {
 namespace {
@@ -48,54 +46,53 @@ bool is_of_liveness(const Violation& violation, const Scenario& scenario,
   return false;
 }
 
-std::string intolerance_row(const Job& job, const Scenario& sampled) {
-  if (sampled.network.all.loss.num == 0 || has_mutants(sampled)) return "";
+Blocks intolerance_row(const Job& job, const Scenario& sampled) {
+  if (sampled.network.all.loss.num == 0 || has_mutants(sampled)) return {};
   default_swarm::CommonTolerance common;
   common.restrict_to(sampled, job.registry);
-  if (common.kinds.loss) return "";
-  return labelled(job.palette, "network",
-                  "This network loses messages, which " +
-                      usual_name(*job.registry.find(sampled.protocol)) +
-                      " does not claim to tolerate here, so the result need not be a bug.");
+  if (common.kinds.loss) return {};
+  return row("network", "This network loses messages, which " +
+                            usual_name(*job.registry.find(sampled.protocol)) +
+                            " does not claim to tolerate here, so the result need not be a bug.");
 }
 
-std::string rows_of_seed(const Job& job, const ScenarioOptions& source, const Scenario& loaded,
-                         const FailedSeed& run, bool has_stalled, api::FailedRun failed) {
+Blocks rows_of_seed(const Job& job, const ScenarioOptions& source, const Scenario& loaded,
+                    const FailedSeed& run, bool has_stalled, api::FailedRun failed) {
   const uint64_t seed = run.seed;
   if (loaded.expect.verdict != Verdict::pass || loaded.repro() != nullptr ||
       loaded.nodes.subject() != TestSubject::protocol || !job.output.is_full_text() ||
       !Job::may_repeat_failure())
-    return "";
+    return {};
   try {
     const Scenario sampled = api::prepare(job.registry, loaded, seed).scenario;
-    std::string out = run.has_lost_message ? intolerance_row(job, sampled) : "";
+    Blocks out = run.has_lost_message ? intolerance_row(job, sampled) : Blocks();
     if (!has_stalled) return out;
     ScenarioOptions again = source.repeatable(loaded);
     const auto slow = api::find_slow_network(
         job.registry, {again.path, again.request, again.inputs}, sampled, failed, run.violations);
     if (!slow) return out;
-    out += labelled(job.palette, "timeouts", slow_network_text(*slow));
+    out += row("timeouts", slow_network_text(*slow));
     if (slow->remedy == api::SlowNetwork::Remedy::none) return out;
     again.request = slow->passing;
     const CommandLine passing =
         job.suggest("run", again, loaded, {{"--seed", std::to_string(seed)}});
-    return out + labelled_command(job.palette, "passes", passing.text());
+    return out + command_row("passes", passing.text());
   } catch (const InputError&) {
-    return "";  // a piped scenario could not be saved, of which the command's own row warns
+    return {};  // a piped scenario could not be saved, of which the command's own row warns
   }
 }
 
 }  // namespace
 
-std::string configuration_rows(const Job& job, const ScenarioOptions& source,
-                               const Scenario& loaded, const RunResult& run) {
+Blocks configuration_rows(const Job& job, const ScenarioOptions& source, const Scenario& loaded,
+                          const RunResult& run) {
   const auto is_liveness = [](const Violation& one) { return one.kind == ViolationKind::liveness; };
   return rows_of_seed(job, source, loaded, {run.seed, run.violations, run.messages.lost > 0},
                       std::ranges::all_of(run.violations, is_liveness), api::FailedRun::single);
 }
 
-std::string configuration_rows(const Job& job, const ScenarioOptions& source,
-                               const Scenario& loaded, const FailedSeed& run) {
+Blocks configuration_rows(const Job& job, const ScenarioOptions& source, const Scenario& loaded,
+                          const FailedSeed& run) {
   const auto is_liveness = [&](const Violation& one) {
     return is_of_liveness(one, loaded, job.registry);
   };

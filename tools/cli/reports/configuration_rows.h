@@ -10,8 +10,8 @@ namespace ordain::cli {
 
 // The run is one of the scenario `loaded` from `source`, and did not pass. These make further runs,
 // but only for a text report.
-std::string configuration_rows(const Job& job, const ScenarioOptions& source,
-                               const Scenario& loaded, const RunResult& run);
+Blocks configuration_rows(const Job& job, const ScenarioOptions& source, const Scenario& loaded,
+                          const RunResult& run);
 
 struct FailedSeed {
   uint64_t seed = 0;
@@ -19,7 +19,7 @@ struct FailedSeed {
   bool has_lost_message = false;
 };
 // The same for one of several runs, whose violations come from its summary.
-std::string configuration_rows(const Job& job, const ScenarioOptions& source,
-                               const Scenario& loaded, const FailedSeed& run);
+Blocks configuration_rows(const Job& job, const ScenarioOptions& source, const Scenario& loaded,
+                          const FailedSeed& run);
 
 }  // namespace ordain::cli

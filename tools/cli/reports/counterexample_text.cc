@@ -287,9 +287,6 @@ bool is_shown_whole(const NumberedSteps& steps) {
 
 std::string counterexample_text(const NumberedSteps& steps, const std::string& remark,
                                 const Palette& palette, StepDetail detail) {
-  if (steps.empty()) return "";  // an interrupt came before they were recorded
-  // The report's heading already quotes the log of a program that crashed before any step.
-  if (steps.count == 0 && steps.of_programs && steps.violation.property == "no_crash") return "";
   const std::string about = steps.length() + (remark.empty() ? "" : "; " + remark);
   return wrapped(palette, "Counterexample (" + about + "):") + steps_text(steps, palette, detail);
 }

@@ -2,7 +2,6 @@
 
 #include "sim/explore/campaign/lost_run.h"
 #include "tools/cli/reports/json_report.h"
-#include "tools/cli/reports/result_line.h"
 
 namespace ordain::cli {
 
@@ -35,25 +34,18 @@ Report crash_report(const OutputOptions& output, const platform::Death& death) {
   const std::string property(death.has_hung ? kNoHang : kNoCrash);
   Conclusion ended{property + " is violated"};
   ended.add({VerdictRule::properties, reason, 1, 0, property});
-  const Palette palette = output.palette();
-  const auto text = [&] {
-    return result_line(ended, palette) + labelled(palette, "violated", property + ": " + reason) +
-           labelled(palette, "hint", "To find the line, run this command in a debugger.");
-  };
-  const auto members = [&](JsonWriter& json) { ended.write_members(json); };
-  return make_report(
-      output, static_cast<int>(ended.status()),
-      {text, [&] { return report_line(members); },
-       [&] { return unwrapped_result(ended.status(), ended.summary + ": " + reason, palette); }});
+  const Blocks rows = row("violated", "{}: {}", property, reason) +
+                      row("hint", "To find the line, run this command in a debugger.");
+  return make_report(output, {ended, rows, ended.summary + ": " + reason}, {});
 }
 
-std::string lost_run_rows(const api::RunOutcome& run, const Palette& palette) {
+Blocks lost_run_rows(const api::RunOutcome& run) {
   const Violation* found = run.violation();
-  if (found == nullptr) return "";
-  return labelled(palette, "violated", found->property + ": " + found->reason) +
-         labelled(palette, "hint",
-                  "The run was in a worker process. For a debugger, add --debug NODE. For a "
-                  "sanitizer's report, use `run` with this file.");
+  if (found == nullptr) return {};
+  return row("violated", found->property + ": " + found->reason) +
+         row("hint",
+             "The run was in a worker process. For a debugger, add --debug NODE. For a "
+             "sanitizer's report, use `run` with this file.");
 }
 
 }  // namespace ordain::cli

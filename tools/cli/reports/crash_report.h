@@ -19,6 +19,6 @@ inline bool is_own_crash(const platform::Death& death) {
 Report crash_report(const OutputOptions& output, const platform::Death& death);
 
 // Returns the rows for a replayed run that has ended its worker.
-std::string lost_run_rows(const api::RunOutcome& run, const Palette& palette);
+Blocks lost_run_rows(const api::RunOutcome& run);
 
 }  // namespace ordain::cli

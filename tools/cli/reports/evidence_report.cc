@@ -5,7 +5,6 @@
 #include "sim/base/json_writer.h"
 #include "sim/base/text.h"
 #include "sim/check/conclusion/listed_names.h"
-#include "tools/cli/reports/result_line.h"
 #include "tools/cli/reports/story_report.h"
 #include "tools/cli/run_report.h"
 
@@ -36,110 +35,98 @@ std::string rare_steps_text(const Evidence& evidence) {
   return "rarely handled: " + join(names, ", ") + "; try more runs or a longer /duration";
 }
 
-std::string coverage_lines(const Evidence& evidence, const std::string& missed,
-                           const Palette& palette) {
-  std::string out = missed.empty() ? "" : labelled(palette, "coverage", missed);
-  const auto add = [&](const char* what, const std::map<std::string, uint64_t>& counts) {
+Blocks unreached_rows(const Evidence& evidence, const std::map<std::string, uint64_t>& probes) {
+  const auto never = [&](const char* what, const std::map<std::string, uint64_t>& counts) {
     const std::vector<std::string> names = never_counted(counts);
-    if (names.empty() || !has_step_counts(evidence)) return;
-    out += labelled(palette, out.empty() ? "coverage" : "", what + some_of(names));
+    return names.empty() || !has_step_counts(evidence) ? "" : what + some_of(names);
   };
-  add("messages never received: ", evidence.messages);
-  add("timers never fired: ", evidence.timers);
-  if (has_type_counts(evidence)) add("facts never reported: ", evidence.findings.by_type.facts);
-  add("BUGGIFY points and picks never used: ", evidence.picks);
-  if (const std::string rare = rare_steps_text(evidence); !rare.empty())
-    out += labelled(palette, out.empty() ? "coverage" : "", rare);
-  return out;
+  return rows_under(
+      "coverage",
+      {missed_probes(probes), never("messages never received: ", evidence.messages),
+       never("timers never fired: ", evidence.timers),
+       has_type_counts(evidence) ? never("facts never reported: ", evidence.findings.by_type.facts)
+                                 : "",
+       never("BUGGIFY points and picks never used: ", evidence.picks), rare_steps_text(evidence)});
 }
 
-std::string liveness_rows(const Evidence& evidence, const Palette& palette) {
-  std::string out;
-  const auto add = [&](const std::string& text) {
-    out += labelled(palette, out.empty() ? "liveness" : "", text);
-  };
+Blocks liveness_rows(const Evidence& evidence) {
+  std::vector<std::string> out;
   if (evidence.longest_recovery > Duration{}) {
-    const std::string late = ", " + std::to_string(evidence.late_runs) + " of them late";
-    add(count(evidence.recovered_runs, "run") + " recovered within " +
-        approximate_duration(evidence.longest_recovery) + " of healing" +
-        (evidence.late_runs > 0 ? late : ""));
+    out.push_back(fmt::format("{} recovered within {} of healing",
+                              count(evidence.recovered_runs, "run"),
+                              approximate_duration(evidence.longest_recovery)));
+    if (evidence.late_runs > 0) out.back() += fmt::format(", {} of them late", evidence.late_runs);
   }
   if (const uint64_t runs = evidence.findings.runs_without_liveness_property; runs > 0) {
-    add("not checked: " + count(runs, "run") +
-        " had no liveness property; select one in /properties, or add one with "
-        "add_eventual_invariant()");
+    out.push_back("not checked: " + count(runs, "run") +
+                  " had no liveness property; select one in /properties, or add one with "
+                  "add_eventual_invariant()");
   }
   if (const uint64_t runs = evidence.findings.runs_ending_in_recovery; runs > 0) {
-    add(count(runs, "run") +
-        " ended with a server still recovering; to require that it finishes, use "
-        "add_eventual_invariant()");
+    out.push_back(count(runs, "run") +
+                  " ended with a server still recovering; to require that it finishes, use "
+                  "add_eventual_invariant()");
   }
-  return out;
+  return rows_under("liveness", out);
 }
 
-}  // namespace
+Blocks sizes_row(const Evidence& evidence) {
+  std::string text;
+  for (const auto& [servers, times] : evidence.cluster_sizes) {
+    text += text.empty() ? count(times, "run") + " had " + count(servers, "server")
+                         : fmt::format(", {} had {}", times, servers);
+  }
+  return row("sizes", evidence.cluster_sizes.size() > 1 ? text : "");
+}
 
-std::string evidence_text(const Evidence& evidence, uint64_t runs,
-                          const std::map<std::string, uint64_t>& probes, const Palette& palette) {
-  std::string out = story_rows(evidence.story, palette);
-  if (evidence.cluster_sizes.size() > 1) {
-    std::string text;
-    for (const auto& [servers, times] : evidence.cluster_sizes) {
-      text += text.empty() ? count(times, "run") + " had " + count(servers, "server")
-                           : ", " + std::to_string(times) + " had " + std::to_string(servers);
-    }
-    out += labelled(palette, "sizes", text);
-  }
-  if (const auto faulty = evidence.faults.find("byzantine"); faulty != evidence.faults.end())
-    out += labelled(palette, "Byzantine", count(faulty->second, "run") + " had a faulty server");
-  if (evidence.invoked > 0 || evidence.runs_without_ok > 0) {
-    std::string text = std::to_string(evidence.ok) + " of " + std::to_string(evidence.invoked) +
-                       " succeeded; " + count(evidence.runs_without_ok, "run") + " had no success";
-    if (evidence.runs_ok_only_after_healing > 0) {
-      text += ", and " + std::to_string(evidence.runs_ok_only_after_healing) +
-              " had none before healing";
-    }
-    out += labelled(palette, "operations", text);
-  }
-  if (const auto kinds = evidence.operations_without_success(); !kinds.empty()) {
-    out += labelled(palette, "", "never succeeded: " + some_of(kinds));
-  }
-  if (evidence.properties_had_no_input()) {
-    out += labelled(palette, "properties",
-                    "none received a fact or an operation, so a pass shows little");
-  }
-  out += liveness_rows(evidence, palette);
+Blocks operations_rows(const Evidence& evidence) {
+  if (evidence.invoked == 0 && evidence.runs_without_ok == 0) return {};
+  std::string text = fmt::format("{} of {} succeeded; {} had no success", evidence.ok,
+                                 evidence.invoked, count(evidence.runs_without_ok, "run"));
+  if (evidence.runs_ok_only_after_healing > 0)
+    text += fmt::format(", and {} had none before healing", evidence.runs_ok_only_after_healing);
+  const std::vector<std::string> kinds = evidence.operations_without_success();
+  return row("operations", text) +
+         row("", kinds.empty() ? "" : "never succeeded: " + some_of(kinds));
+}
+
+Blocks idle_fault_rows(const Evidence& evidence) {
   std::vector<std::string> idle = evidence.faults_without_effect();
   std::erase_if(idle, [](const std::string& pointer) {  // the account has a story's faults
     return pointer.starts_with("/events/") || pointer.starts_with("/continuation/");
   });
-  if (!idle.empty()) {
-    out += labelled(palette, "faults", "never took effect: " + some_of(idle));
-    const auto is_of_swarm = [](const std::string& name) { return name.starts_with("/swarm/"); };
-    if (std::any_of(idle.begin(), idle.end(), is_of_swarm)) {
-      out += labelled(palette, "",
-                      "each path is one fault rule, which `validate --print` shows; other rules "
-                      "may have injected the same kind of fault");
-    }
-  }
-  if (!out.empty() && evidence.runs != runs) {
-    out += labelled(
-        palette, "",
-        "these figures cover " + std::to_string(evidence.runs) + " of " + count(runs, "run"));
-  }
-  if (!evidence.known_failures.empty()) {
-    out += labelled(palette, "known", known_failures_text(evidence.known_failures, "run"));
-  }
-  const std::string hit = counts_text(probes), missed = missed_probes(probes);
-  if (!hit.empty()) out += labelled(palette, "probes", "runs that reached each: " + hit);
-  return out + coverage_lines(evidence, missed, palette);
+  if (idle.empty()) return {};
+  const auto is_of_swarm = [](const std::string& name) { return name.starts_with("/swarm/"); };
+  return row("faults", "never took effect: " + some_of(idle)) +
+         row("", std::ranges::none_of(idle, is_of_swarm)
+                     ? ""
+                     : "each path is one fault rule, which `validate --print` shows; other rules "
+                       "may have injected the same kind of fault");
 }
 
-std::string unfinished_row(const std::vector<std::string>& seeds, const Palette& palette) {
-  if (seeds.empty()) return "";
-  return labelled(palette, "unfinished",
-                  "--time ended " + count(seeds.size(), "run") + " without a verdict: " +
-                      (seeds.size() == 1 ? "seed " : "seeds ") + join(seeds, ", "));
+}  // namespace
+
+Blocks evidence_rows(const Evidence& evidence, uint64_t runs,
+                     const std::map<std::string, uint64_t>& probes) {
+  Blocks out = story_rows(evidence.story) + sizes_row(evidence);
+  if (const auto faulty = evidence.faults.find("byzantine"); faulty != evidence.faults.end())
+    out += row("Byzantine", count(faulty->second, "run") + " had a faulty server");
+  out += operations_rows(evidence);
+  if (evidence.properties_had_no_input())
+    out += row("properties", "none received a fact or an operation, so a pass shows little");
+  out += liveness_rows(evidence) + idle_fault_rows(evidence);
+  if (!out.empty() && evidence.runs != runs)
+    out += row("", "these figures cover {} of {}", evidence.runs, count(runs, "run"));
+  out += row("known", known_failures_text(evidence.known_failures, "run"));
+  if (const std::string hit = counts_text(probes); !hit.empty())
+    out += row("probes", "runs that reached each: " + hit);
+  return out + unreached_rows(evidence, probes);
+}
+
+Blocks unfinished_row(const std::vector<std::string>& seeds) {
+  if (seeds.empty()) return {};
+  return row("unfinished", "--time ended {} without a verdict: {} {}", count(seeds.size(), "run"),
+             seeds.size() == 1 ? "seed" : "seeds", join(seeds, ", "));
 }
 
 void write_unfinished(JsonWriter& out, const std::vector<std::string>& seeds) {

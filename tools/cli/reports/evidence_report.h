@@ -7,11 +7,11 @@
 
 namespace ordain::cli {
 
-std::string evidence_text(const Evidence& evidence, uint64_t runs,
-                          const std::map<std::string, uint64_t>& probes, const Palette& palette);
+Blocks evidence_rows(const Evidence& evidence, uint64_t runs,
+                     const std::map<std::string, uint64_t>& probes);
 
 // These two name the runs that --time abandoned, if there are any.
-std::string unfinished_row(const std::vector<std::string>& seeds, const Palette& palette);
+Blocks unfinished_row(const std::vector<std::string>& seeds);
 void write_unfinished(JsonWriter& out, const std::vector<std::string>& seeds);
 
 // Writes the members "operations" and "liveness".

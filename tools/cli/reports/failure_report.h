@@ -6,7 +6,7 @@
 
 #include <string>
 
-#include "tools/cli/terminal.h"
+#include "tools/cli/document_text.h"
 #include "tools/files/command_line.h"
 #include "tools/programs/debuggers.h"
 
@@ -20,32 +20,28 @@ struct RunReport;
 
 // Returns the property, followed by `where`, and the reason. If there are `steps`, the reason is
 // that of their run, whose nodes and values may differ from those of `found`.
-std::string violated_rows(const Violation& found, const std::string& where,
-                          const NumberedSteps& steps, const Palette& palette);
+Blocks violated_rows(const Violation& found, const std::string& where, const NumberedSteps& steps);
 
 // These two show SavedFailure::last_states, if it has any.
-std::string last_state_lines(const api::SavedFailure& saved, const Palette& palette);
+Blocks last_state_lines(const api::SavedFailure& saved);
 void write_last_states(JsonWriter& out, const api::SavedFailure& saved);  // one member
 
 // `replay` is the command that repeats the run, if there is one.
-std::string stack_lines(const programs::NodeStack& stack, const std::optional<CommandLine>& replay,
-                        const Palette& palette);
+Blocks stack_lines(const programs::NodeStack& stack, const std::optional<CommandLine>& replay);
 void write_stacks(JsonWriter& out, const std::vector<programs::NodeStack>& stacks);  // one member
 
 // Returns a row with the command that opens the violating step in a debugger. `replay` repeats the
 // run of the steps. Returns "" unless there are steps of C++ nodes.
-std::string debug_row(const CommandLine& replay, const NumberedSteps& steps,
-                      const Palette& palette);
+Blocks debug_row(const CommandLine& replay, const NumberedSteps& steps);
 
 // Returns a row with the path of the page, or else with the option that writes one.
-std::string page_row(const std::string& path, const Palette& palette);
+Blocks page_row(const std::string& path);
 // Runs the scenario's own seed again for its page. `plots` is HTML for the same run.
 void write_failure_page(const Registry& registry, OutputFile& file, const Scenario& failing,
                         const NumberedSteps& steps, const std::string& command,
                         const std::string& plots = "");
 
-// Returns the whole report of a single run with a violation. The `statistics` follow the steps.
-std::string failure_text(const RunReport& report, const std::string& statistics,
-                         const Palette& palette);
+// Returns the rows of a single run that say what it has violated.
+Blocks violation_rows(const RunReport& report);
 
 }  // namespace ordain::cli

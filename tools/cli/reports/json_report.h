@@ -1,20 +1,31 @@
-// A command's report as one line of JSON. It names the engine, on which its seeds and digests
-// depend.
+// Helpers for the members of a report's JSON object.
 #pragma once
 
+#include <functional>
 #include <string>
 
 #include "sim/base/json_writer.h"
-#include "sim/run/engine_version.h"
+#include "sim/scenario/value.h"
 
 namespace ordain::cli {
 
-template <class Write>
-std::string report_line(const Write& write) {
-  return json_line([&](JsonWriter& out) {
-    write(out);
-    out.field("engine", kEngineVersion);
-  });
+using Members = std::function<void(JsonWriter&)>;
+
+// Returns their text, without the braces of an object.
+inline std::string json_members(const Members& write) {
+  std::string text;
+  JsonWriter out(text);
+  if (write) write(out);
+  return text;
+}
+
+inline Members members_of(Value object) {
+  return [object = std::move(object)](JsonWriter& out) {
+    for (size_t i = 0; i < object.keys.size(); ++i) {
+      out.key(object.keys[i].name);
+      out.number(write_value_inline(object.items[i]));  // writes any JSON value as it is spelled
+    }
+  };
 }
 
 inline void write_text_or_null(JsonWriter& out, std::string_view key, const std::string& text) {

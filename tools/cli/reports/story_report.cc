@@ -12,46 +12,45 @@
 namespace ordain::cli {
 namespace {
 
-std::string labelled_account(const StoryAccount* account, AccountOf scope, const Palette& palette) {
-  if (account == nullptr) return "";
-  std::string out, previous;
+Blocks labelled_account(const StoryAccount* account, AccountOf scope) {
+  if (account == nullptr) return {};
+  Blocks out;
+  std::string previous;
   for (const auto& [label, text] : account_rows(*account, scope))
-    out += labelled(palette, std::exchange(previous, label) == label ? "" : label, text);
+    out += row(std::exchange(previous, label) == label ? "" : label, text);
   return out;
 }
 
 }  // namespace
 
-std::string story_rows(const RunReport& report, const Palette& palette) {
-  if (!report.scenario.story) return "";
-  std::string out;
+Blocks story_rows(const RunReport& report) {
+  if (!report.scenario.story) return {};
+  Blocks out;
   if (report.scenario.leaves_out_swarm) {
-    out = labelled(palette, "story", "this seed has no random faults, so the expectations apply");
+    out = row("story", "this seed has no random faults, so the expectations apply");
   } else if (report.scenario.story->is_workload) {
     const std::string more =
         report.scenario.story->has_required_checks() ? " and required expectations" : "";
-    out = labelled(palette, "story",
-                   "other faults disturb it, so only the properties" + more + " apply");
+    out = row("story", "other faults disturb it, so only the properties" + more + " apply");
   }
   if (const auto cancelled = api::cancelled_checks(report.scenario, report.result);
       !cancelled.empty())
-    out +=
-        labelled(palette, "continued", "so the verdict does not cover " + join(cancelled, " or "));
-  return out + labelled_account(report.result.story_account.get(), AccountOf::run, palette);
+    out += row("continued", "so the verdict does not cover " + join(cancelled, " or "));
+  return out + labelled_account(report.result.story_account.get(), AccountOf::run);
 }
 
-std::string account_lines(const StoryEvidence& story, const Palette& palette) {
-  return labelled_account(story.account.get(), AccountOf::campaign, palette);
+Blocks account_lines(const StoryEvidence& story) {
+  return labelled_account(story.account.get(), AccountOf::campaign);
 }
 
-std::string story_rows(const StoryEvidence& story, const Palette& palette) {
-  std::string out = account_lines(story, palette);
+Blocks story_rows(const StoryEvidence& story) {
+  Blocks out = account_lines(story);
   if (story.disturbed == 0 && (out.empty() || story.as_written == story.runs)) return out;
   std::string text =
-      std::to_string(story.as_written) + " of " + count(story.runs, "run") + " went as written";
+      fmt::format("{} of {} went as written", story.as_written, count(story.runs, "run"));
   if (story.disturbed > 0)
-    text += "; " + std::to_string(story.runs - story.disturbed) + " had no random faults";
-  return labelled(palette, "story", text) + out;
+    text += fmt::format("; {} had no random faults", story.runs - story.disturbed);
+  return row("story", text) + out;
 }
 
 void write_story(JsonWriter& out, const RunReport& report) {

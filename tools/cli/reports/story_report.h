@@ -5,10 +5,10 @@
 
 namespace ordain::cli {
 
-// These return "" if each entry held, and nothing disturbed the story.
-std::string story_rows(const RunReport& report, const Palette& palette);
-std::string story_rows(const StoryEvidence& story, const Palette& palette);
-std::string account_lines(const StoryEvidence& story, const Palette& palette);  // only the entries
+// These return nothing if each entry held, and nothing disturbed the story.
+Blocks story_rows(const RunReport& report);
+Blocks story_rows(const StoryEvidence& story);
+Blocks account_lines(const StoryEvidence& story);  // only the entries
 
 // These write the JSON members "account" and "story", unless there is no story.
 void write_story(JsonWriter& out, const RunReport& report);

@@ -11,7 +11,10 @@ SummaryFiles::SummaryFiles(const std::string& page, const std::string& junit) {
 }
 
 void SummaryFiles::add_page(Report& to, const std::function<report::PlotPage()>& page) {
-  to.add_file(page_, [&] { return report::plot_page_html(page(), chart_library_); });
+  if (!page_) return;
+  to.add_file(page_, [this, made = page()](const Document&) {
+    return report::plot_page_html(made, chart_library_);
+  });
 }
 
 void SummaryFiles::add_junit(Report& to, const RunReport& run) {
@@ -41,12 +44,10 @@ JunitSuite checked_suite(const Registry& registry, const Scenario& scenario,
   return out;
 }
 
-Report csv_report(Printer& printer, const report::MeasuredRows* rows, api::Status status,
-                  const std::string& result) {
-  if (rows != nullptr) printer.stream_csv(report::csv_heading(rows->keys));
-  for (size_t i = 0; rows != nullptr && i < rows->runs.size(); ++i)
-    printer.stream_csv(report::csv_row(rows->values[i], *rows->runs[i]));
-  return {static_cast<int>(status), "", {status == api::Status::passed ? "" : result}};
+void stream_csv(Printer& printer, const report::MeasuredRows& rows) {
+  printer.stream_csv(report::csv_heading(rows.keys));
+  for (size_t i = 0; i < rows.runs.size(); ++i)
+    printer.stream_csv(report::csv_row(rows.values[i], *rows.runs[i]));
 }
 
 }  // namespace ordain::cli

@@ -21,7 +21,7 @@ class SummaryFiles {
   // Each adds its file to the report, if that file was asked for.
   void add_page(Report& to, const std::function<report::PlotPage()>& page);
   void add_xml(Report& to, const std::function<std::string()>& junit) {
-    to.add_file(junit_, junit);
+    if (junit_) to.add_file(junit_, [text = junit()](const Document&) { return text; });
   }
   void add_junit(Report& to, const std::function<std::vector<JunitSuite>()>& suites) {
     add_xml(to, [&] { return junit_xml("ordain run", suites()); });
@@ -41,8 +41,6 @@ JunitSuite checked_suite(const Registry& registry, const Scenario& scenario,
                          const Conclusion& conclusion, uint64_t runs,
                          const std::map<std::string, uint64_t>& probes,
                          const std::function<std::string(uint64_t)>& command);
-// Streams the rows, if there are any. The report has the `result` on stderr, unless it is a pass.
-Report csv_report(Printer& printer, const report::MeasuredRows* rows, api::Status status,
-                  const std::string& result);
+void stream_csv(Printer& printer, const report::MeasuredRows& rows);
 
 }  // namespace ordain::cli

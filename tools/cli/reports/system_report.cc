@@ -7,35 +7,31 @@
 #include "sim/explore/campaign/system_campaign.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/swarm/drawn_story.h"
-#include "tools/cli/paragraph.h"
 #include "tools/cli/reports/json_report.h"
-#include "tools/cli/reports/result_line.h"
 
 namespace ordain::cli {
 
 using ordain::detail::SingleRun;
 
-std::string unexpected_scenario_rows(const CampaignOutcome& outcome, const Palette& palette) {
-  std::string out;
+Blocks unexpected_scenario_rows(const CampaignOutcome& outcome) {
+  Blocks out;
   for (const auto& [name, command, conclusion] : outcome.single_runs) {
     if (conclusion.passed()) continue;
     const char* label = conclusion.status() == api::Status::undecided ? "undecided" : "failed";
-    out += labelled(palette, label, name + ": " + conclusion.summary);
+    out += row(label, name + ": " + conclusion.summary);
     const VerdictReason* first = conclusion.first_of_a_run();
-    if (first != nullptr && !first->property.empty()) out += labelled(palette, "", first->text);
-    out += labelled_command(palette, "reproduce", command);
+    if (first != nullptr && !first->property.empty()) out += row("", first->text);
+    out += command_row("reproduce", command);
   }
   return out;
 }
 
-std::string single_runs_row(const CampaignOutcome& outcome, const Palette& palette) {
+Blocks single_runs_row(const CampaignOutcome& outcome) {
   const std::vector<SingleRun>& runs = outcome.single_runs;
-  if (runs.empty()) return "";
+  if (runs.empty()) return {};
   const auto passed = std::count_if(runs.begin(), runs.end(),
                                     [](const SingleRun& run) { return run.conclusion.passed(); });
-  return labelled(palette, "scenarios",
-                  std::to_string(passed) + " of " + std::to_string(runs.size()) +
-                      " passed as written, in one run each");
+  return row("scenarios", "{} of {} passed as written, in one run each", passed, runs.size());
 }
 
 void write_single_runs(JsonWriter& out, const CampaignOutcome& outcome) {
@@ -47,32 +43,32 @@ void write_single_runs(JsonWriter& out, const CampaignOutcome& outcome) {
   });
 }
 
-std::string coverage_hint_row(const ScenarioOutcome& main, const Palette& palette) {
+Blocks coverage_hint_row(const ScenarioOutcome& main) {
   const auto is_gap = [](const VerdictReason& reason) { return reason.rule == VerdictRule::reach; };
   if (main.reach_missed || std::none_of(main.objections.begin(), main.objections.end(), is_gap))
-    return "";
-  return labelled(palette, "hint",
-                  "The code that causes it may have stopped working. If it has not, add a swarm "
-                  "in which it occurs, or list it in the protocol's coverage_exceptions.");
+    return {};
+  return row("hint",
+             "The code that causes it may have stopped working. If it has not, add a swarm "
+             "in which it occurs, or list it in the protocol's coverage_exceptions.");
 }
 
-std::string one_size_row(const std::vector<CampaignScenario>& scenarios,
-                         const CampaignOutcome& outcome, size_t main, const Palette& palette) {
+Blocks one_size_row(const std::vector<CampaignScenario>& scenarios, const CampaignOutcome& outcome,
+                    size_t main) {
   const std::string& advice = scenarios[main].size_advice;
   std::set<uint64_t> sizes, with_stories;  // drawn stories have no faults, and their own cluster
   uint64_t runs = 0;
   for (size_t i = main; i < system_range(scenarios, main).end; ++i) {
     const ScenarioOutcome& each = outcome.scenarios[i];
-    if (!each.failures.empty()) return "";
+    if (!each.failures.empty()) return {};
     runs += each.runs;
     for (const auto& [servers, times] : each.evidence.cluster_sizes) {
       with_stories.insert(servers);
       if (!draws_story(scenarios[i].scenario.tree)) sizes.insert(servers);
     }
   }
-  if (advice.empty() || sizes.size() != 1 || runs < kRunsToReach) return "";
+  if (advice.empty() || sizes.size() != 1 || runs < kRunsToReach) return {};
   const std::string which = sizes == with_stories ? "every run" : "every run but the drawn stories";
-  return labelled(palette, "sizes", which + " had " + count(*sizes.begin(), "server") + advice);
+  return row("sizes", which + " had " + count(*sizes.begin(), "server") + advice);
 }
 
 }  // namespace ordain::cli

@@ -2,7 +2,6 @@
 
 #include "sim/base/text.h"
 #include "tools/cli/paragraph.h"
-#include "tools/cli/reports/result_line.h"
 #include "tools/files/debugger_job.h"
 #include "tools/files/typed_command.h"
 #include "tools/programs/clusters/binding.h"

@@ -5,8 +5,8 @@
 #include "sim/explore/campaign/junit.h"
 #include "sim/run/engine_version.h"
 #include "sim/run/export/event_text.h"
+#include "tools/cli/paragraph.h"
 #include "tools/cli/reports/json_report.h"
-#include "tools/cli/reports/result_line.h"
 #include "tools/programs/grader/feedback/failure_groups.h"
 
 namespace ordain::cli {
@@ -166,13 +166,9 @@ std::string gradebook_text(const grader::ClassTable& table, const Palette& palet
 
 }  // namespace
 
-std::string marks_line(const grader::Lab& lab, const Marks& marks, const Palette& palette) {
-  return status_line(marks.status(), total_text(marks) + " (" + single_line(lab.title) + ")",
-                     palette);
-}
-
-std::string marks_text(const grader::Lab& lab, const Marks& marks, const Palette& palette) {
-  return marks_line(lab, marks, palette) + marks_details(lab, marks, palette);
+Conclusion marks_conclusion(const grader::Lab& lab, const Marks& marks) {
+  return concluded(marks.status(),
+                   fmt::format("{} ({})", total_text(marks), single_line(lab.title)));
 }
 
 std::string shrinking_note(const Marks& marks, const Palette& palette) {
@@ -189,7 +185,7 @@ std::string shrinking_note(const Marks& marks, const Palette& palette) {
                               ". For feedback at once, press Ctrl-C or use --no-shrink.");
 }
 
-std::string marks_details(const grader::Lab& lab, const Marks& marks, const Palette& palette) {
+Document marks_document(const grader::Lab& lab, const Marks& marks, const Palette& palette) {
   std::string feedback, table, notes;
   for (const std::string& note : marks.notes) notes += hanging(palette, "note: ", note, 6);
   for (const grader::FailureGroup& group : grader::group_failures(marks)) {
@@ -202,25 +198,23 @@ std::string marks_details(const grader::Lab& lab, const Marks& marks, const Pale
     for (const GradedTest& graded : part.tests) table += test_row(graded, palette);
   }
   if (marks.practice) table += "\n" + wrapped(palette, practice_note(marks));
-  const std::string result = marks_line(lab, marks, palette);
-  return notes + feedback + table + (feedback.empty() ? "" : "\n" + result);
+  Blocks out =
+      Blocks(VerdictLine{}).only_in(Medium::file) + Blocks(Drawing{notes + feedback + table});
+  return {marks_conclusion(lab, marks), feedback.empty() ? out : out + Gap{} + VerdictLine{}};
 }
 
-std::string marks_json(const grader::Lab& lab, const Marks& marks) {
-  return json_line([&](JsonWriter& out) {
-    out.field("lab", lab.name);
-    out.field("engine", kEngineVersion);
-    write_points(out, "score", marks.score());
-    write_points(out, "max_score", marks.max_score());
-    write_points(out, "not_graded", marks.not_graded());
-    out.field("practice", marks.practice);
-    if (lab.budget_factor > 1) out.field("budget_factor", lab.budget_factor);
-    out.field("notes", marks.notes);
-    out.key("tests");
-    out.begin_array();
-    for (const GradedTest& graded : marks.tests) write_graded_test(out, graded);
-    out.end_array();
-  });
+void write_marks(JsonWriter& out, const grader::Lab& lab, const Marks& marks) {
+  out.field("lab", lab.name);
+  write_points(out, "score", marks.score());
+  write_points(out, "max_score", marks.max_score());
+  write_points(out, "not_graded", marks.not_graded());
+  out.field("practice", marks.practice);
+  if (lab.budget_factor > 1) out.field("budget_factor", lab.budget_factor);
+  out.field("notes", marks.notes);
+  out.key("tests");
+  out.begin_array();
+  for (const GradedTest& graded : marks.tests) write_graded_test(out, graded);
+  out.end_array();
 }
 
 std::string marks_junit(const grader::Lab& lab, const Marks& marks) {
@@ -312,22 +306,22 @@ std::string class_text(const grader::ClassTable& table, const Palette& palette) 
          labelled_command(palette, "feedback", folder + "/NAME/" + grader::kFeedbackFile);
 }
 
-std::string class_json(const grader::Lab& lab, const grader::ClassTable& table) {
+Value class_value(const grader::Lab& lab, const grader::ClassTable& table) {
   Value rows = Value::array();
   for (const grader::ClassRow& row : table.rows) rows.items.push_back(row.to_value());
   Value gradebook;
   if (const auto& filled = table.gradebook) {
     gradebook = Value(filled->report).with("path", Value::string(filled->path));
   }
-  return write_value(Value::object()
-                         .with("lab", Value::string(lab.name))
-                         .with("max_score", Value::number(hundredths_text(table.blank.max_score())))
-                         .with("table", Value::string(table.path))
-                         .with("submissions", std::move(rows))
-                         .with("hidden", Value::strings(table.hidden))
-                         .with("kept", Value::strings(table.kept))
-                         .with("system", Value::string(table.system))
-                         .with("gradebook", std::move(gradebook)));
+  return Value::object()
+      .with("lab", Value::string(lab.name))
+      .with("max_score", Value::number(hundredths_text(table.blank.max_score())))
+      .with("table", Value::string(table.path))
+      .with("submissions", std::move(rows))
+      .with("hidden", Value::strings(table.hidden))
+      .with("kept", Value::strings(table.kept))
+      .with("system", Value::string(table.system))
+      .with("gradebook", std::move(gradebook));
 }
 
 }  // namespace ordain::cli

@@ -37,9 +37,8 @@ Report replay_live(const Job& job, const std::string& folder, const StateOptions
   const NodeState found = recording.inspect(state.node, state.at);
   const Scenario& scenario = recording.scenario();
   const Names& names = recording.names();
-  return job.report(0,
-                    {[&] { return state_text(found, scenario, scenario.seed, names, job.palette); },
-                     [&] { return state_json(found, scenario, scenario.seed, names); }});
+  return make_report(job.output, 0, state_text(found, scenario, scenario.seed, names, job.palette),
+                     [&](JsonWriter& out) { write_state(out, found, scenario, names); });
 }
 
 }  // namespace ordain::cli

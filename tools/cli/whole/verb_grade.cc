@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "protocols/builtin.h"
+#include "sim/run/engine_version.h"
 #include "tools/api/save_failures.h"
 #include "tools/cli/options.h"
 #include "tools/cli/options/program_options.h"
@@ -94,9 +95,14 @@ Report grade_class(const Job& job, const grader::Lab& lab, const GradeCommand& a
   options.gradebook = arguments.gradebook;
   options.column = arguments.gradebook_column;
   options.feedback_text = [&](const grader::Marks& marks) {
-    return marks_text(lab, marks, Palette());
+    return text_of(marks_document(lab, marks, {}), {}, Medium::file);
   };
-  options.marks_json = [&](const grader::Marks& marks) { return marks_json(lab, marks); };
+  options.marks_json = [&](const grader::Marks& marks) {
+    return json_line([&](JsonWriter& json) {
+      write_marks(json, lab, marks);
+      json.field("engine", kEngineVersion);
+    });
+  };
   options.on_row = [&](const grader::ClassTable& table, size_t row) {
     if (!output.quiet) display.note(class_row_line(table, row));
   };
@@ -104,9 +110,8 @@ Report grade_class(const Job& job, const grader::Lab& lab, const GradeCommand& a
   display.finish();
   Conclusion graded;  // lost points are no failure of a class
   if (table.needs_review()) graded.add({VerdictRule::limits});
-  return job.report(
-      interrupted() ? kInterruptedStatus : static_cast<int>(graded.status()),
-      {[&] { return class_text(table, job.palette); }, [&] { return class_json(lab, table); }});
+  return make_report(output, interrupted() ? kInterruptedStatus : static_cast<int>(graded.status()),
+                     class_text(table, job.palette), members_of(class_value(lab, table)));
 }
 
 Report grade(const Job& job, GradeCommand& arguments) {
@@ -129,10 +134,10 @@ Report grade(const Job& job, GradeCommand& arguments) {
   options.for_student = options.examples.folder.empty();
   options.shows_each_test = output.format != "text";
   options.on_verdict = [&](const grader::Marks& scores) {
-    if (output.format != "text") return;
+    if (output.format != "text" || output.quiet) return;
     display.finish();
-    job.printer.stream(marks_line(lab, scores, job.palette));
-    if (output.quiet || options.examples.no_shrink || interrupted()) return;
+    job.printer.stream(text_of(Document{marks_conclusion(lab, scores)}, job.palette));
+    if (options.examples.no_shrink || interrupted()) return;
     display.note(shrinking_note(scores, job.palette));
   };
   const grader::Marks marks = grader::grade(builtin_registry(), lab, options);
@@ -140,8 +145,10 @@ Report grade(const Job& job, GradeCommand& arguments) {
   const int status = interrupted() ? kInterruptedStatus : static_cast<int>(marks.status());
   if (output.format == "junit") return {status, marks_junit(lab, marks)};
   if (output.format == "gradescope") return {status, marks_gradescope(marks)};
-  return job.report(status, {[&] { return marks_details(lab, marks, job.palette); },
-                             [&] { return marks_json(lab, marks); }, no_text});
+  Document document = marks_document(lab, marks, job.palette);
+  if (interrupted())
+    document.conclusion.add({VerdictRule::completion, document.conclusion.summary});
+  return job.report(document, [&](JsonWriter& out) { write_marks(out, lab, marks); });
 }
 
 }  // namespace

@@ -29,9 +29,10 @@ struct LabCommand : Command {
 };
 
 Report lab_report(const LabCommand& arguments, const Value& json, const std::string& text) {
-  return make_report(arguments.output, 0,
-                     {[&] { return text; }, [&] { return write_value(json); },
-                      [&] { return arguments.action == "list" ? text : ""; }});
+  const OutputOptions& output = arguments.output;
+  if (output.json() && !json.is(Value::Kind::object)) return {0, write_value(json)};
+  return make_report(output, 0, output.quiet && arguments.action != "list" ? "" : text,
+                     members_of(json));
 }
 
 Report list_labs(const LabCommand& arguments) {

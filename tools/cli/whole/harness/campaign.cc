@@ -9,10 +9,8 @@
 #include "sim/scenario/teller.h"
 #include "tools/api/save_failures.h"
 #include "tools/cli/fuzz_report.h"
-#include "tools/cli/paragraph.h"
 #include "tools/cli/reports/command_report.h"
 #include "tools/cli/reports/json_report.h"
-#include "tools/cli/reports/result_line.h"
 #include "tools/cli/whole/harness/job.h"
 #include "tools/cli/whole/harness/report.h"
 #include "tools/cli/whole/harness/software.h"
@@ -43,13 +41,12 @@ struct FirstRun {
   std::optional<SeedReport> report;  // if the run has passed, and all its files are written
 };
 
-std::string TestJob::write_index(const api::FuzzOutcome& campaign, const report::TestScope& scope) {
+Blocks TestJob::write_index(const api::FuzzOutcome& campaign, const report::TestScope& scope) {
   results_->append("index.html", report::index_page(campaign, results_->path(), scope));
   const std::string index = repros_.folder == results_->path()
                                 ? repros_.folder + "/index.html"
                                 : report::save_index_of_repros(campaign, repros_.folder, scope);
-  return campaign.failures.size() < 2 || index.empty() ? ""
-                                                       : labelled_command(palette, "index", index);
+  return command_row("index", campaign.failures.size() < 2 ? "" : index);
 }
 
 // Runs one seed of a campaign again for the store.
@@ -94,7 +91,8 @@ std::optional<SeedReport> TestJob::describe_in_time(api::FuzzOutcome& campaign, 
 SeedReport TestJob::report_seed(const programs::TestRun& test, const std::string& again,
                                 bool fails_always) const {
   const auto members = [&](JsonWriter& out) { write_test_members(out, test, results_->path()); };
-  return {report_->rows_of_seed(test, again, fails_always), json_line(members), warnings_of(test)};
+  return {text_of(report_->rows_of_seed(test, again, fails_always), palette), json_line(members),
+          warnings_of(test)};
 }
 
 // Each strategy of `test` leaves the first run to its seed.
@@ -194,7 +192,7 @@ Report TestJob::many_runs() {
   warn_of(seed.warnings);
   const bool passed = outcome.conclusion.passed();
   const report::TestScope scope = scope_of(tally.evidence, tally.probes);
-  const std::string json = report_line([&](JsonWriter& out) {
+  const auto members = [&](JsonWriter& out) {
     write_members(out, whole);
     write_software_members(out, cluster);
     if (passed) out.field("untried_faults", scope.untried);
@@ -202,13 +200,11 @@ Report TestJob::many_runs() {
       out.key(member.key);
       out.number(member.value);  // writes any JSON value as it is spelled
     }
-  });
+  };
   const TestEnding ending{passed, scope, write_index(outcome, scope)};
-  Report out = report(whole.conclusion.status(),
-                      {[&] { return report_->of_campaign(whole, seed.text, ending); },
-                       [&] { return json; }, [&] { return fuzz_quiet_text(whole, palette); }});
+  Report out = report_for_store(report_->of_campaign(whole, Drawing{seed.text}, ending), members);
   junit_.add_xml(out, [&] { return junit_xml(outcome.scenarios, outcome.campaign); });
-  return deliver(std::move(out), json);
+  return deliver(std::move(out));
 }
 
 }  // namespace ordain::cli

@@ -7,7 +7,6 @@
 #include "sim/explore/campaign/seed_token.h"
 #include "tools/cli/reports/command_report.h"
 #include "tools/cli/reports/json_report.h"
-#include "tools/cli/reports/result_line.h"
 #include "tools/cli/whole/harness/job.h"
 #include "tools/files/own_files.h"
 #include "tools/programs/clusters/environment_trial.h"
@@ -73,17 +72,11 @@ Report TestJob::report_missing(const std::vector<std::string>& variables) {
   if (command.series.runs > 0) next = next.with("--runs", std::to_string(command.series.runs));
   if (command.series.time) next = next.with("--time", command.given.at("--time").back());
   for (const std::string& name : variables) next = next.with("--env", name);
-  const std::string json = report_line([&](JsonWriter& out) {
-    conclusion.write_members(out);
-    out.field("missing_variables", variables);
-  });
-  const auto text = [&] {
-    return result_line(conclusion, palette) +
-           (is_typed ? labelled_command(palette, "next", command_last(next)) : "");
-  };
-  Report out = report(conclusion.status(), {text, [&] { return json; }});
+  Report out =
+      report_for_store({conclusion, command_row("next", is_typed ? command_last(next) : "")},
+                       [&](JsonWriter& json) { json.field("missing_variables", variables); });
   junit_.add_junit(out, [&] { return std::vector{junit_suite(scenario_, conclusion, 0, {})}; });
-  return deliver(std::move(out), json);
+  return deliver(std::move(out));
 }
 
 }  // namespace ordain::cli

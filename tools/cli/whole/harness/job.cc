@@ -17,9 +17,7 @@
 #include "tools/api/with_seed.h"
 #include "tools/cli/options/fault_options.h"
 #include "tools/cli/options/shared_options.h"
-#include "tools/cli/paragraph.h"
 #include "tools/cli/reports/command_report.h"
-#include "tools/cli/reports/result_line.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/whole/harness/software.h"
 #include "tools/files/warnings.h"
@@ -264,11 +262,18 @@ std::vector<std::string> TestJob::warnings_of(const programs::TestRun& test) con
 }
 
 // The results folder gets the JSON, whichever form is printed.
-Report TestJob::deliver(Report report, const std::string& json) {
+Report TestJob::report_for_store(Document document, const Members& members) const {
+  Report out = report(std::move(document), {});
+  out.members = json_members(members);
+  return out;
+}
+
+Report TestJob::deliver(Report report) {
   deadline_.reset();
   display_.finish();
-  report.after.emplace(report.after.begin(),
-                       [&] { results_->append("results.json", printer.with_warnings(json)); });
+  report.saves.emplace(report.saves.begin(), [&](const Document&) {
+    results_->append("results.json", printer.json_of(report));
+  });
   output_errors.attempt([&] { printer.print(report); });
   return report_errors(report.status);
 }
@@ -282,7 +287,7 @@ Report TestJob::execute() {
     display_.finish();
     results_->keep();
     const Conclusion ended{"the run was interrupted before its verdict", {api::interruption()}};
-    printer.note(result_line(ended, palette) + report_->results_row());
+    printer.note(text_of(Document{ended, report_->results_row()}, palette));
     return report_errors(static_cast<int>(ended.status()));
   }
 }

@@ -33,7 +33,7 @@ class TestJob : public JobOf<TestCommand> {
                              const std::string& repro = "");
   void save_early(programs::TestRun& test);
   void add_reruns(programs::TestRun& test, const std::string& of_campaign);
-  std::string write_index(const programs::TestRun& test, const report::TestScope& scope);
+  Blocks write_index(const programs::TestRun& test, const report::TestScope& scope);
 
   // campaign.cc
   Report many_runs();
@@ -44,7 +44,7 @@ class TestJob : public JobOf<TestCommand> {
   SeedReport report_seed(const programs::TestRun& test, const std::string& again,
                          bool fails_always = false) const;
   RunWatch watch_first_run(FirstRun& first);
-  std::string write_index(const api::FuzzOutcome& campaign, const report::TestScope& scope);
+  Blocks write_index(const api::FuzzOutcome& campaign, const report::TestScope& scope);
 
   // environment.cc
   void try_environment(const DistinctFailure& found, const std::string& repro);
@@ -63,7 +63,8 @@ class TestJob : public JobOf<TestCommand> {
   void warn_of(const std::vector<std::string>& texts) const;
   void warn_of_named_faults(const Conclusion& conclusion) const;
   void set_deadline(const std::string& verdict);
-  Report deliver(Report report, const std::string& json);
+  Report report_for_store(Document document, const Members& members) const;
+  Report deliver(Report report);
   Report report_errors(int status);
   bool is_logged(EventKind kind) const;
   CommandLine scenario_command() const;

@@ -17,7 +17,6 @@
 #include "sim/scenario/lone_command.h"
 #include "tools/cli/reports/command_report.h"
 #include "tools/cli/reports/failure_report.h"
-#include "tools/cli/reports/result_line.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/whole/harness/report.h"
 #include "tools/files/typed_command.h"
@@ -44,7 +43,7 @@ std::string percentage_of_runs(uint64_t part, uint64_t all) {
          "%";
 }
 
-std::string refused_host_rows(const api::RunOutcome& run, const Palette& palette) {
+Blocks refused_host_rows(const api::RunOutcome& run) {
   std::vector<std::string> hosts;
   for (const auto& [node, use] : run.sockets) {
     for (const std::string& name : use->unknown_names) hosts.push_back(shortened(name, 100));
@@ -56,9 +55,8 @@ std::string refused_host_rows(const api::RunOutcome& run, const Palette& palette
                       ":" + std::to_string(port.number));
     }
   }
-  if (hosts.empty()) return "";
-  return labelled(palette, "refused",
-                  some_of(hosts) + "; the command can reach only the servers that it starts");
+  if (hosts.empty()) return {};
+  return row("refused", some_of(hosts) + "; the command can reach only the servers that it starts");
 }
 
 // A shell takes NAME=VALUE for a variable only if the name is outside the quotes.
@@ -72,41 +70,39 @@ std::string job_line(const std::vector<std::string>& words) {
 }
 
 // A remark begins with its node and time.
-std::string remark_row(const std::string& remark, const Palette& palette) {
+Blocks remark_row(const std::string& remark) {
   constexpr std::string_view kRefused = ": refused ";
   const size_t at = remark.find(": ");
   if (at == remark.npos || remark.compare(at, kRefused.size(), kRefused) != 0)
-    return labelled(palette, "warning", remark);
-  return labelled(palette, "refused", remark.substr(at + kRefused.size()));
+    return row("warning", remark);
+  return row("refused", remark.substr(at + kRefused.size()));
 }
 
-std::string leak_check_row(const std::map<std::string, uint64_t>& probes, const Palette& palette) {
-  if (!probes.contains(cluster::kLeaksUnchecked)) return "";
-  return labelled(palette, "leaks", "not checked, because LeakSanitizer cannot run under Ordain");
+Blocks leak_check_row(const std::map<std::string, uint64_t>& probes) {
+  if (!probes.contains(cluster::kLeaksUnchecked)) return {};
+  return row("leaks", "not checked, because LeakSanitizer cannot run under Ordain");
 }
 
 // Shrinking has removed the other stalls.
-std::string needed_stall_rows(const NumberedSteps& steps, const Palette& palette) {
+Blocks needed_stall_rows(const NumberedSteps& steps) {
   constexpr size_t kMostStalls = 5;
   std::vector<std::string> stalls;
   for (const NumberedStep& step : steps.steps) {
     if (step.kind == EventKind::stall)
       stalls.push_back("at " + format_seconds(step.time.ns) + ", " + step.text);
   }
-  std::string out;
+  Blocks out;
   const size_t first = stalls.size() - std::min(stalls.size(), kMostStalls);
-  if (first > 0) out = labelled(palette, "stalls", "the last of " + std::to_string(stalls.size()));
-  for (size_t i = first; i < stalls.size(); ++i)
-    out += labelled(palette, out.empty() ? "stalls" : "", stalls[i]);
+  if (first > 0) out = row("stalls", "the last of " + std::to_string(stalls.size()));
+  for (size_t i = first; i < stalls.size(); ++i) out += row(out.empty() ? "stalls" : "", stalls[i]);
   return out;
 }
 
 // A run counts for each test that has failed in it.
-std::string test_group_rows(const std::vector<TestGroup>& groups, const Palette& palette) {
-  std::string out;
+Blocks test_group_rows(const std::vector<TestGroup>& groups) {
+  Blocks out;
   for (const auto& [label, runs, seed] : groups) {
-    out += labelled(palette, out.empty() ? "tests" : "",
-                    label + ": " + count(runs, "run") + ", seed " + std::to_string(seed));
+    out += row(out.empty() ? "tests" : "", "{}: {}, seed {}", label, count(runs, "run"), seed);
   }
   return out;
 }
@@ -142,13 +138,13 @@ std::string with_new_lines_only(const Violation& violation, const std::set<std::
   return out;
 }
 
-std::string misplaced_flag_row(const ProgramOptions& program, const Palette& palette) {
+Blocks misplaced_flag_row(const ProgramOptions& program) {
   for (const std::string& word : program.arguments) {
     const std::string name = NameAndValue(word).name;
     if (is_listed(name, {"--runs", "--faults", "--until-failure", "--seed", "--time-limit"}))
-      return labelled(palette, "hint", name + " went to the command; Ordain's flags go before --");
+      return row("hint", name + " went to the command; Ordain's flags go before --");
   }
-  return "";
+  return {};
 }
 
 }  // namespace
@@ -184,67 +180,62 @@ ArgumentList LoneCommandReport::campaign_flags(uint64_t runs, const std::string&
   return out;
 }
 
-std::string LoneCommandReport::next_row(const ArgumentList& flags) const {
-  return labelled_command(palette_, "next",
-                          command_last(suggested_command(job_.registry, "test").with_all(flags)));
+Blocks LoneCommandReport::next_row(const ArgumentList& flags) const {
+  return command_row("next",
+                     command_last(suggested_command(job_.registry, "test").with_all(flags)));
 }
 
 // Switches come first, because a stall can also fail a correct test.
-std::string LoneCommandReport::untried_rows(uint64_t runs, const std::string& faults,
-                                            const report::TestScope& scope) const {
+Blocks LoneCommandReport::untried_rows(uint64_t runs, const std::string& faults,
+                                       const report::TestScope& scope) const {
   if (faults.empty() && is_listed("switch", scope.untried)) {
-    return labelled(palette_, "not tried", "switches between threads, which expose races") +
+    return row("not tried", "switches between threads, which expose races") +
            next_row(campaign_flags(runs, "switch"));
   }
-  if (!faults.empty() && faults != "switch") return "";
-  return labelled(palette_, "not tried",
-                  "stalls, which expose races against timers, but can also use up a tight "
-                  "timeout of a correct test") +
+  if (!faults.empty() && faults != "switch") return {};
+  return row("not tried",
+             "stalls, which expose races against timers, but can also use up a tight "
+             "timeout of a correct test") +
          next_row(campaign_flags(runs, "stall"));
 }
 
 // `flags` are those of the campaign that would settle the question.
-std::string LoneCommandReport::slowdown_rows(const std::map<std::string, uint64_t>& probes,
-                                             const ArgumentList& flags) const {
+Blocks LoneCommandReport::slowdown_rows(const std::map<std::string, uint64_t>& probes,
+                                        const ArgumentList& flags) const {
   const auto found = probes.find(cluster::kChargedForWork);
-  if (found == probes.end() || found->second == 0) return "";
+  if (found == probes.end() || found->second == 0) return {};
   const std::string advice =
       "Ordain slows down long work without a pause, which alone can cause a timeout. To rule that "
       "out, raise the test's timeout, or ";
   if (!job_.program.names_command()) {
-    return labelled(palette_, "busy",
-                    advice +
-                        R"("busy_seconds" in the "limits" of the cluster file (by default 15). )"
-                        "Then search again, because the failing seeds may change.");
+    return row("busy", advice +
+                           R"("busy_seconds" in the "limits" of the cluster file (by default 15). )"
+                           "Then search again, because the failing seeds may change.");
   }
   const bool has_variables =
       !job_.program.environment.empty() || !assignments_in(job_.program.arguments).empty();
   const char* variables = has_variables ? "put the command's variables in a file .env, " : "";
-  return labelled(palette_, "busy",
-                  advice + variables + "write this Procfile and cluster.json, and search:") +
-         labelled_command(palette_, "", job_line(job_.program.arguments)) +
-         labelled_command(palette_, "",
-                          R"({"procfile": "Procfile", "limits": {"busy_seconds": 600}})") +
-         labelled_command(palette_, "",
-                          CommandLine{"test"}.with("--cluster", ".").with_all(flags).text());
+  return row("busy", advice + variables + "write this Procfile and cluster.json, and search:") +
+         command_row("", job_line(job_.program.arguments)) +
+         command_row("", R"({"procfile": "Procfile", "limits": {"busy_seconds": 600}})") +
+         command_row("", CommandLine{"test"}.with("--cluster", ".").with_all(flags).text());
 }
 
-std::string LoneCommandReport::log_row(const std::string& folder) const {
-  return folder.empty() ? "" : labelled_command(palette_, "output", folder + "/node-logs/job.log");
+Blocks LoneCommandReport::log_row(const std::string& folder) const {
+  return command_row("output", folder.empty() ? "" : folder + "/node-logs/job.log");
 }
 
-std::string LoneCommandReport::failure_text(const api::SavedFailure& saved,
-                                            const std::string& again, bool is_only_one) const {
+Blocks LoneCommandReport::failure_text(const api::SavedFailure& saved, const std::string& again,
+                                       bool is_only_one) const {
   const DistinctFailure& failure = saved.failure;
   const Violation& shown = saved.steps.empty() ? failure.violation : saved.steps.violation;
   api::SavedFailure with_stacks = saved;
   std::erase_if(with_stacks.last_states, [](const auto& each) { return each.kind == "log"; });
-  std::string out = command_end_text(failure.first.seed(), shown.reason, palette_) + "\n" +
-                    last_state_lines(with_stacks, palette_) +
-                    needed_stall_rows(saved.steps, palette_) +
-                    misplaced_flag_row(job_.program, palette_);
-  if (!saved.trouble.empty()) out += labelled(palette_, "warning", saved.trouble);
-  if (saved.repro.empty()) return out + labelled_command(palette_, "reproduce", again);
+  Blocks out = command_end_text(failure.first.seed(), shown.reason) +
+               last_state_lines(with_stacks) + needed_stall_rows(saved.steps) +
+               misplaced_flag_row(job_.program);
+  out += row("warning", saved.trouble);
+  if (saved.repro.empty()) return out + command_row("reproduce", again);
   // The results folder has a shorter name, and stands for its only repro.
   const bool is_stored = is_only_one && !results_.empty() && job_.command.repros.folder.empty() &&
                          job_.command.files.repro.empty();
@@ -254,68 +245,63 @@ std::string LoneCommandReport::failure_text(const api::SavedFailure& saved,
   const bool has_its_log =
       is_stored && !saved.shrunk && std::filesystem::exists(results_ + "/timeline.txt", ignored);
   return out + log_row(has_its_log ? results_ : saved.evidence) +
-         labelled_command(palette_, "reproduce", command_last(replay)) +
-         command_debug_row(replay, palette_);
+         command_row("reproduce", command_last(replay)) + command_debug_row(replay);
 }
 
-std::string LoneCommandReport::rows_of_seed(const programs::TestRun& test,
-                                            const std::string& /*again*/,
-                                            bool shows_refusals) const {
+Blocks LoneCommandReport::rows_of_seed(const programs::TestRun& test, const std::string& /*again*/,
+                                       bool shows_refusals) const {
   const RunResult& result = test.run.result;
   if (result.verdict == Verdict::pass) {
-    return labelled(palette_, "seed " + std::to_string(result.seed),
-                    "took " + format_seconds(result.virtual_time.ns) + " of virtual time") +
-           leak_check_row(result.probes, palette_) + log_row(results_);
+    return row("seed " + std::to_string(result.seed),
+               "took " + format_seconds(result.virtual_time.ns) + " of virtual time") +
+           leak_check_row(result.probes) + log_row(results_);
   }
-  std::string out = stack_paragraphs(test, {}, palette_);
-  for (const std::string& remark : test.remarks) out += remark_row(remark, palette_);
-  if (shows_refusals) out += refused_host_rows(test.run, palette_);
+  Blocks out = stack_paragraphs(test, {});
+  for (const std::string& remark : test.remarks) out += remark_row(remark);
+  if (shows_refusals) out += refused_host_rows(test.run);
   return out;
 }
 
-std::string LoneCommandReport::of_run(const programs::TestRun& test, const std::string& again,
-                                      RunReport /*report*/, const TestEnding& /*ending*/) const {
+Document LoneCommandReport::of_run(const programs::TestRun& test, const std::string& again,
+                                   RunReport report, const TestEnding& /*ending*/) const {
   const api::RunOutcome& run = test.run;
-  const std::string rows = rows_of_seed(test, again, true);
+  const Blocks rows = rows_of_seed(test, again, true);
   const ArgumentList flags = campaign_flags(100, faults_of_command(run.scenario));
-  const std::string campaign = next_row(flags);
-  const std::string slowdown = slowdown_rows(run.result.probes, flags);
+  const Blocks slowdown = slowdown_rows(run.result.probes, flags);
+  Document out = run_document(report, palette_);
+  std::string& summary = out.conclusion.summary;
   if (run.status == api::Status::passed) {
-    return status_line(run.status,
-                       "the command exited with 0 in this one schedule, so it may still be flaky",
-                       palette_) +
-           rows + campaign;
-  }
-  if (const Violation* violation = run.violation()) {
+    summary = "the command exited with 0 in this one schedule, so it may still be flaky";
+    out.blocks = rows + next_row(flags);
+  } else if (const Violation* violation = run.violation()) {
     api::SavedFailure saved = test.saved;  // an interrupt may have left it empty
     saved.failure.violation = *violation;
-    return (run.status == api::Status::failed
-                ? status_line(run.status, "the command failed", palette_)
-                : result_line(run.conclusion, palette_)) +
-           "\n" + failure_text(saved, again, true) + rows + campaign + slowdown;
+    if (run.status == api::Status::failed) summary = "the command failed";
+    out.blocks = failure_text(saved, again, true) + rows + next_row(flags) + slowdown;
+  } else if (run.result.undecided.empty()) {
+    out.blocks = rows;
+  } else {
+    summary = run.result.undecided_cause.signature == cluster::kChargedForWork
+                  ? "the command failed, perhaps only because it was slowed down"
+                  : "the command did not finish";
+    out.blocks = command_end_text(run.result.seed, run.result.undecided) + rows +
+                 log_row(results_) + command_row("reproduce", again) + slowdown;
   }
-  if (run.result.undecided.empty()) return result_line(run.conclusion, palette_) + rows;
-  const char* headline = run.result.undecided_cause.signature == cluster::kChargedForWork
-                             ? "the command failed, perhaps only because it was slowed down"
-                             : "the command did not finish";
-  return status_line(run.status, headline, palette_) + "\n" +
-         command_end_text(run.result.seed, run.result.undecided, palette_) + "\n" + rows +
-         log_row(results_) + labelled_command(palette_, "reproduce", again) + slowdown;
+  return out;
 }
 
-std::string LoneCommandReport::of_campaign(const FuzzReport& report, const std::string& seed_rows,
-                                           const TestEnding& ending) const {
+Document LoneCommandReport::of_campaign(const FuzzReport& report, const Blocks& seed_rows,
+                                        const TestEnding& ending) const {
   const ScenarioOutcome& outcome = report.outcome.scenarios.front();
   const std::string faults = faults_of_command(report.scenarios.front().scenario);
-  std::string out = result_line(report.conclusion, palette_);
+  Blocks out;
   const auto is_in_all_runs = [&](const auto& failure) { return failure.count == outcome.runs; };
   if (fails_always(outcome) &&
       std::all_of(outcome.failures.begin(), outcome.failures.end(), is_in_all_runs)) {
-    out += wrapped(palette_,
-                   std::string("Every run failed in the same way. ") +
-                       (faults.empty() ? "If the command can pass outside Ordain, try --date now, "
-                                         "and pass on its variables with --env."
-                                       : "Check that the command passes without --faults."));
+    out += Paragraph{std::string("Every run failed in the same way. ") +
+                     (faults.empty() ? "If the command can pass outside Ordain, try --date now, "
+                                       "and pass on its variables with --env."
+                                     : "Check that the command passes without --faults.")};
   }
   const std::vector<const SavedFailure*> failures = primary_failures(report);
   std::set<std::string> shown;
@@ -325,33 +311,33 @@ std::string LoneCommandReport::of_campaign(const FuzzReport& report, const std::
     if (failure.repeats_tests)
       failure.violation.reason = with_new_lines_only(failure.violation, shown);
     for (const auto& [words, line] : quoted_output_of(each->failure.violation)) shown.insert(words);
-    out += "\n" + failure_text(saved, failure.seed_command, report.failures.size() == 1);
+    out += failure_text(saved, failure.seed_command, report.failures.size() == 1);
     if (failures.size() > 1) {
-      out += labelled(palette_, failure.is_undecided() ? "undecided" : "failed",
-                      count(failure.count, "run") + " in this way");
+      out += row(failure.is_undecided() ? "undecided" : "failed",
+                 count(failure.count, "run") + " in this way");
     }
-    if (failure.seeds.size() > 1) out += labelled(palette_, "seeds", seed_list(failure.seeds));
+    if (failure.seeds.size() > 1) out += row("seeds", seed_list(failure.seeds));
   }
-  if (!failures.empty()) out += "\n";
+  if (!failures.empty()) out += Gap{};
   if (const std::vector<std::string> seeds = unsaved_seeds(outcome); !seeds.empty()) {
-    out += labelled(palette_, "not saved",
-                    count(seeds.size(), "run") +
-                        " failed in further ways; repeat one with --seed: " + seed_list(seeds));
+    out += row("not saved",
+               count(seeds.size(), "run") +
+                   " failed in further ways; repeat one with --seed: " + seed_list(seeds));
   }
-  if (outcome.failures.size() > 1) out += test_group_rows(test_groups(outcome), palette_);
+  if (outcome.failures.size() > 1) out += test_group_rows(test_groups(outcome));
   for (const auto& [seed, what] : outcome.nondeterministic)
-    out += labelled(palette_, "differs", "seed " + std::to_string(seed) + ", " + what);
+    out += row("differs", "seed " + std::to_string(seed) + ", " + what);
   if (!outcome.nondeterministic.empty() && !job_.command.repros.folder.empty()) {
-    out += labelled(palette_, "hint",
-                    "If the command searches its folder, keep the files of --out elsewhere.");
+    out += row("hint", "If the command searches its folder, keep the files of --out elsewhere.");
   }
-  out += labelled(palette_, "ran",
-                  count(outcome.runs, "run") + " in " +
-                      approximate_duration(milliseconds(report.outcome.wall_ms))) +
+  out += row("ran", "{} in {}", count(outcome.runs, "run"),
+             approximate_duration(milliseconds(report.outcome.wall_ms)))
+             .only_in(Medium::terminal) +
          seed_rows;
-  if (!report.conclusion.passed())
-    return out + slowdown_rows(outcome.probes, campaign_flags(outcome.runs, faults));
-  return out + untried_rows(outcome.runs, faults, ending.scope);
+  out += report.conclusion.passed()
+             ? untried_rows(outcome.runs, faults, ending.scope)
+             : slowdown_rows(outcome.probes, campaign_flags(outcome.runs, faults));
+  return {report.conclusion, out};
 }
 
 }  // namespace ordain::cli

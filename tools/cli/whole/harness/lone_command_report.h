@@ -14,24 +14,24 @@ class LoneCommandReport final : public TestReport {
   using TestReport::TestReport;
 
   std::string while_searching(const api::SavedFailure& saved) override;
-  std::string of_run(const programs::TestRun& test, const std::string& again, RunReport report,
-                     const TestEnding& ending) const override;
-  std::string rows_of_seed(const programs::TestRun& test, const std::string& again,
-                           bool shows_refusals) const override;
+  Document of_run(const programs::TestRun& test, const std::string& again, RunReport report,
+                  const TestEnding& ending) const override;
+  Blocks rows_of_seed(const programs::TestRun& test, const std::string& again,
+                      bool shows_refusals) const override;
   std::string summary_of(const FuzzReport& report) const override;  // the share of failed runs
-  std::string of_campaign(const FuzzReport& report, const std::string& seed_rows,
-                          const TestEnding& ending) const override;
+  Document of_campaign(const FuzzReport& report, const Blocks& seed_rows,
+                       const TestEnding& ending) const override;
 
  private:
-  std::string failure_text(const api::SavedFailure& saved, const std::string& again,
-                           bool is_only_one) const;
+  Blocks failure_text(const api::SavedFailure& saved, const std::string& again,
+                      bool is_only_one) const;
   ArgumentList campaign_flags(uint64_t runs, const std::string& faults) const;
-  std::string untried_rows(uint64_t runs, const std::string& faults,
-                           const report::TestScope& scope) const;
-  std::string next_row(const ArgumentList& flags) const;
-  std::string slowdown_rows(const std::map<std::string, uint64_t>& probes,
-                            const ArgumentList& flags) const;
-  std::string log_row(const std::string& folder) const;
+  Blocks untried_rows(uint64_t runs, const std::string& faults,
+                      const report::TestScope& scope) const;
+  Blocks next_row(const ArgumentList& flags) const;
+  Blocks slowdown_rows(const std::map<std::string, uint64_t>& probes,
+                       const ArgumentList& flags) const;
+  Blocks log_row(const std::string& folder) const;
 };
 
 // Returns whether the campaign has several runs, none of which has passed.

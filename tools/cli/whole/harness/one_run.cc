@@ -11,7 +11,6 @@
 #include "tools/cli/reports/command_report.h"
 #include "tools/cli/reports/failure_report.h"
 #include "tools/cli/reports/json_report.h"
-#include "tools/cli/reports/result_line.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/told_run.h"
@@ -119,15 +118,15 @@ programs::TestRun TestJob::simulate(const Scenario& seeded, const Conclusion* ca
   return test;
 }
 
-std::string TestJob::write_index(const programs::TestRun& test, const report::TestScope& scope) {
+Blocks TestJob::write_index(const programs::TestRun& test, const report::TestScope& scope) {
   results_->append("index.html", report::index_page(test.run, test.saved, results_->path(), scope));
   const std::string page = report::page_of_failure(test.saved), &folder = repros_.folder;
-  if (!report::is_result_page(page)) return "";
+  if (!report::is_result_page(page)) return {};
   if (folder != results_->path()) {
     report::save_result_page(folder + "/index.html",
                              report::index_page(test.run, test.saved, folder, scope));
   }
-  return labelled_command(palette, "report", page);
+  return command_row("report", page);
 }
 
 Report TestJob::one_run() {
@@ -153,24 +152,20 @@ Report TestJob::one_run() {
   const bool passed = run.status == api::Status::passed && run.result.verdict == Verdict::pass;
   warn_of_named_faults(run.conclusion);
   const report::TestScope scope = scope_of(run.conclusion.evidence, run.result.probes);
-  const std::string json = report_line([&](JsonWriter& out) {
+  const auto members = [&](JsonWriter& out) {
     write_members(out, shown);
     write_repro_members(out, saved);
     write_software_members(out, cluster);
     write_test_members(out, test, results_->path());
     if (passed) out.field("untried_faults", scope.untried);
     out.field("wall_ms", stopwatch_.ms());
-  });
-  const TestEnding ending{passed, scope, write_index(test, scope)};
-  const auto text = [&] {
-    shown.timeline = story_->text(run.violation());
-    return report_->of_run(test, command_last(again), shown, ending);
   };
-  Report out =
-      report(run.status, {text, [&] { return json; }, [&] { return quiet_text(shown, palette); }});
-  if (run.divergence) out.after.emplace_back(divergence_text(*run.divergence, run.names));
+  const TestEnding ending{passed, scope, write_index(test, scope)};
+  shown.timeline = Drawing{story_->text(run.violation())};
+  Report out = report_for_store(report_->of_run(test, command_last(again), shown, ending), members);
+  if (run.divergence) out.errors = divergence_text(*run.divergence, run.names);
   junit_.add_junit(out, shown);
-  return deliver(std::move(out), json);
+  return deliver(std::move(out));
 }
 
 }  // namespace ordain::cli

@@ -12,7 +12,6 @@
 #include "tools/cli/reports/failure_report.h"
 #include "tools/cli/reports/fault_words.h"
 #include "tools/cli/reports/json_report.h"
-#include "tools/cli/reports/result_line.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/whole/harness/setup_report.h"
 #include "tools/cli/whole/harness/software.h"
@@ -21,12 +20,10 @@
 namespace ordain::cli {
 namespace {
 
-std::string set_lines(const maelstrom::SetStatistics& set, const Palette& palette) {
-  const std::string elements = labelled(
-      palette, "elements",
-      std::to_string(set.attempted) + " attempted: " + std::to_string(set.stable) + " stable (" +
-          std::to_string(set.stale) + " with stale reads), " + std::to_string(set.lost) +
-          " lost, " + std::to_string(set.never_read) + " never read");
+Blocks set_lines(const maelstrom::SetStatistics& set) {
+  Blocks elements =
+      row("elements", "{} attempted: {} stable ({} with stale reads), {} lost, {} never read",
+          set.attempted, set.stable, set.stale, set.lost, set.never_read);
   std::vector<std::string> parts;
   for (size_t i = 0; i < set.stable_latencies.size(); ++i) {
     const uint32_t rank = maelstrom::SetStatistics::kPercentiles.at(i);
@@ -37,7 +34,7 @@ std::string set_lines(const maelstrom::SetStatistics& set, const Palette& palett
     parts.push_back(name + " " + std::to_string(set.stable_latencies[i].ns / milliseconds(1).ns));
   }
   if (parts.empty()) return elements;
-  return elements + labelled(palette, "", "stable latencies in ms: " + join(parts, ", "));
+  return elements + row("", "stable latencies in ms: " + join(parts, ", "));
 }
 
 std::string successes_text(const TestMeasures& figures) {
@@ -95,26 +92,23 @@ std::string fault_effects_text(const TestMeasures& figures, const RunResult& res
   return join(parts, ", ");
 }
 
-std::string evidence_lines(const programs::TestRun& test, const Palette& palette) {
+Blocks evidence_lines(const programs::TestRun& test) {
   const TestMeasures& figures = test.measures.test;
   if (test.run.names.groups().clients().empty())  // a job
-    return labelled(palette, "effects", fault_effects_text(figures, test.run.result));
-  if (test.statistics.total.invoked == 0) return "";
-  std::string out;
-  const auto add = [&](const char* label, const std::string& text) {
-    if (!text.empty()) out += labelled(palette, label, text);
-  };
-  if (figures.has_faults) add("succeeded", successes_text(figures));
-  add("clients", unserved_clients_text(figures));
+    return row("effects", fault_effects_text(figures, test.run.result));
+  if (test.statistics.total.invoked == 0) return {};
+  Blocks out;
+  if (figures.has_faults) out += row("succeeded", successes_text(figures));
+  out += row("clients", unserved_clients_text(figures));
   const Duration outage = test.measures.longest_silence;
-  add("outage", outage.ns == 0
-                    ? "none"
-                    : "longest " + approximate_duration(outage) + " without a success, from " +
-                          format_seconds(test.measures.longest_outage_start.ns));
-  add("effects", fault_effects_text(figures, test.run.result));
+  out += row("outage", outage.ns == 0 ? "none"
+                                      : "longest " + approximate_duration(outage) +
+                                            " without a success, from " +
+                                            format_seconds(test.measures.longest_outage_start.ns));
+  out += row("effects", fault_effects_text(figures, test.run.result));
   if (!test.statistics.repeated_element.empty() && test.run.result.verdict == Verdict::pass) {
-    add("note", "a final read contains " + test.statistics.repeated_element +
-                    " twice; this workload tolerates the duplicate");
+    out += row("note", "a final read contains " + test.statistics.repeated_element +
+                           " twice; this workload tolerates the duplicate");
   }
   return out;
 }
@@ -141,51 +135,46 @@ void write_test_measures(JsonWriter& out, const RunMeasures& measures) {
   out.end_object();
 }
 
-std::string workload_lines(const programs::TestRun& test, const Palette& palette) {
+Blocks workload_lines(const programs::TestRun& test) {
   const bool is_cluster = test.run.names.groups().is_cluster_file();
-  std::string out, warnings;
+  Blocks out, warnings;
   for (const std::string& remark : test.remarks) {
-    if (is_cluster) warnings += labelled(palette, "warning", remark);
+    if (is_cluster) warnings += row("warning", remark);
   }
   if (!test.saved.steps.empty()) return warnings;  // the report shows the shrunk run
   for (const auto& [function, counts] : test.statistics.by_function) {
-    out += labelled(palette, "",
-                    function + ": " + std::to_string(counts.ok) + " ok, " +
-                        std::to_string(counts.failed) + " failed, " +
-                        std::to_string(counts.indeterminate) + " indeterminate");
+    out += row("", "{}: {} ok, {} failed, {} indeterminate", function, counts.ok, counts.failed,
+               counts.indeterminate);
   }
-  out += evidence_lines(test, palette);
+  out += evidence_lines(test);
   const char* label = "refusals";
   for (const clusters::ServerRefusal& each : clusters::lasting_refusals(test)) {
     const std::string failure = each.f + (each.error.empty() ? "" : ": " + each.error);
     if (each.retried) {
-      out += labelled(palette, std::exchange(label, ""),
-                      each.server + (each.answered ? " still refuses " : " still ignores ") +
-                          failure + (each.served_before ? "; it served such requests before" : ""));
+      out += row(std::exchange(label, ""),
+                 each.server + (each.answered ? " still refuses " : " still ignores ") + failure +
+                     (each.served_before ? "; it served such requests before" : ""));
     } else {
-      out += labelled(palette, std::exchange(label, ""),
-                      each.server + " is not retried after a failed " + failure);
+      out +=
+          row(std::exchange(label, ""), each.server + " is not retried after a failed " + failure);
     }
   }
   if (is_cluster) return out + warnings;
-  if (test.statistics.total.invoked == 0) return "";
+  if (test.statistics.total.invoked == 0) return {};
   const MessageTraffic& traffic = test.measures.test.traffic;
-  out += labelled(palette, "network",
-                  test.per_operation(traffic.total()) + " messages per operation: clients " +
-                      test.per_operation(traffic.clients.total) + ", servers " +
-                      test.per_operation(traffic.servers.total));
-  return test.statistics.set ? out + set_lines(*test.statistics.set, palette) : out;
+  out += row("network", test.per_operation(traffic.total()) + " messages per operation: clients " +
+                            test.per_operation(traffic.clients.total) + ", servers " +
+                            test.per_operation(traffic.servers.total));
+  return test.statistics.set ? out + set_lines(*test.statistics.set) : out;
 }
 
-std::string untried_lines(const std::vector<std::string>& faults, const Groups& nodes,
-                          const Palette& palette) {
-  std::string out;
-  if (!faults.empty()) out = labelled(palette, "not tried", join(faults, ", ") + " (see --faults)");
+Blocks untried_lines(const std::vector<std::string>& faults, const Groups& nodes) {
+  Blocks out;
+  if (!faults.empty()) out = row("not tried", join(faults, ", ") + " (see --faults)");
   if (!nodes.is_cluster_file() || nodes.servers().size() > 1 || nodes.clients().empty()) return out;
-  return out + labelled(palette, "note",
-                        "--faults cannot partition a single node; if " +
-                            nodes.name(nodes.servers().front()) +
-                            " starts several servers, give each its own line or role");
+  return out + row("note", "--faults cannot partition a single node; if " +
+                               nodes.name(nodes.servers().front()) +
+                               " starts several servers, give each its own line or role");
 }
 
 std::optional<CommandLine> stored_replay(const Job& job, const std::string& results) {
@@ -199,79 +188,66 @@ std::string seed_of_test(const TestCommand& command, const Scenario& scenario) {
   return is_seed_token(command.seed.text) ? command.seed.text : std::to_string(scenario.seed);
 }
 
-std::string TestReport::results_row() const {
-  return results_.empty() ? "" : labelled_command(palette_, "results", results_);
-}
+Blocks TestReport::results_row() const { return command_row("results", results_); }
 
-std::string TestReport::of_run(const programs::TestRun& test, const std::string& /*again*/,
-                               RunReport report, const TestEnding& ending) const {
+Document TestReport::of_run(const programs::TestRun& test, const std::string& /*again*/,
+                            RunReport report, const TestEnding& ending) const {
   const api::RunOutcome& run = test.run;
   const api::SavedFailure& saved = test.saved;
   const bool passed = ending.has_passed;
   // A cluster's timeline has little but its faults. Other timelines are too long for a pass.
   if (report.shown != nullptr || (passed && !run.names.groups().is_cluster_file()))
-    report.timeline.clear();
-  const std::string stacks = stack_paragraphs(test, stored_replay(job_, results_), palette_);
-  report.timeline.insert(0, stacks);
-  if (!test.setup.nodes.empty()) {
-    // At a limit of the runner, as in an endless loop, the stack is the explanation.
-    const bool is_at_limit = run.result.undecided_cause.kind == UndecidedKind::size_limit;
-    report.timeline.insert(
-        is_at_limit ? stacks.size() : 0,
-        setup_section(test.setup, palette_) + (report.timeline.empty() ? "" : "\n"));
-  }
-  report.workload_statistics =
-      workload_lines(test, palette_) + last_state_lines(saved, palette_) +
-      labelled(palette_, "seed", seed_of_test(job_.command, run.scenario)) +
-      continue_lines(job_.registry, saved, palette_) +
-      cited_history_line(saved, run.scenario, palette_);
-  std::string text = report_text(report, palette_) + software_lines(job_.cluster, palette_);
-  if (!saved.evidence.empty()) text += labelled_command(palette_, "evidence", saved.evidence);
-  text += ending.page_row + results_row();
-  text.erase(0, text.find_first_not_of('\n'));
-  if (!passed) return text;
-  return text + untried_lines(ending.scope.untried, run.scenario.nodes, palette_) +
-         labelled(palette_, "next",
-                  std::string("this was one schedule; add --runs 20") +
-                      (test.measures.test.has_faults ? " to try others" : ", and --faults auto"));
+    report.timeline = {};
+  const Blocks stacks = stack_paragraphs(test, stored_replay(job_, results_));
+  const Blocks setup = test.setup.nodes.empty() ? Blocks() : setup_section(test.setup) + Gap{};
+  // At a limit of the runner, as in an endless loop, the stack is the explanation.
+  const bool is_at_limit = run.result.undecided_cause.kind == UndecidedKind::size_limit;
+  report.timeline = (is_at_limit ? stacks + setup : setup + stacks) + report.timeline;
+  report.workload_statistics = workload_lines(test) + last_state_lines(saved) +
+                               row("seed", seed_of_test(job_.command, run.scenario)) +
+                               continue_lines(job_.registry, saved) +
+                               cited_history_line(saved, run.scenario);
+  Document out = run_document(report, palette_);
+  out.blocks += software_lines(job_.cluster) + command_row("evidence", saved.evidence) +
+                ending.page_row + results_row();
+  if (!passed) return out;
+  out.blocks += untried_lines(ending.scope.untried, run.scenario.nodes) +
+                row("next", "this was one schedule; add --runs 20{}",
+                    test.measures.test.has_faults ? " to try others" : ", and --faults auto");
+  return out;
 }
 
-std::string TestReport::rows_of_seed(const programs::TestRun& test, const std::string& again,
-                                     bool /*fails_always*/) const {
+Blocks TestReport::rows_of_seed(const programs::TestRun& test, const std::string& again,
+                                bool /*fails_always*/) const {
   const RunResult& result = test.run.result;
-  std::string text = stack_paragraphs(test, stored_replay(job_, results_), palette_);
-  if (!test.setup.nodes.empty()) text += setup_section(test.setup, palette_) + "\n";
-  if (test.saved.steps.empty())
-    text += labelled_command(palette_, "seed " + std::to_string(result.seed), again);
-  if (!text.empty()) text.insert(0, "\n");
+  Blocks text = stack_paragraphs(test, stored_replay(job_, results_));
+  if (!test.setup.nodes.empty()) text += setup_section(test.setup) + Gap{};
+  if (test.saved.steps.empty()) text += command_row("seed " + std::to_string(result.seed), again);
+  if (!text.empty()) text = Gap{} + text;
   if (!result.undecided.empty() && test.saved.steps.empty())
-    text += labelled(palette_, "undecided", result.undecided);
-  text += workload_lines(test, palette_);
-  if (test.run.cause) text += labelled(palette_, "why", test.run.cause->text());
+    text += row("undecided", result.undecided);
+  text += workload_lines(test);
+  if (test.run.cause) text += row("why", test.run.cause->text());
   return text;
 }
 
-std::string TestReport::of_campaign(const FuzzReport& report, const std::string& seed_rows,
-                                    const TestEnding& ending) const {
-  const std::string text = fuzz_text(report, palette_) + seed_rows +
-                           software_lines(job_.cluster, palette_) + ending.page_row + results_row();
-  if (!ending.has_passed) return text;
-  return text +
-         untried_lines(ending.scope.untried, report.scenarios.front().scenario.nodes, palette_);
+Document TestReport::of_campaign(const FuzzReport& report, const Blocks& seed_rows,
+                                 const TestEnding& ending) const {
+  Document out = fuzz_document(report);
+  out.blocks += seed_rows + software_lines(job_.cluster) + ending.page_row + results_row();
+  if (ending.has_passed)
+    out.blocks += untried_lines(ending.scope.untried, report.scenarios.front().scenario.nodes);
+  return out;
 }
 
-std::string stack_paragraphs(const programs::TestRun& test,
-                             const std::optional<CommandLine>& stored, const Palette& palette) {
-  std::string out;
+Blocks stack_paragraphs(const programs::TestRun& test, const std::optional<CommandLine>& stored) {
+  Blocks out;
   for (const programs::NodeStack& stack : test.stacks)
-    out += stack_lines(stack, stack.seed == test.run.result.seed ? stored : std::nullopt, palette) +
-           "\n";
+    out += stack_lines(stack, stack.seed == test.run.result.seed ? stored : std::nullopt) + Gap{};
   const bool is_at_limit = test.run.result.undecided_cause.kind == UndecidedKind::size_limit &&
                            test.run.names.groups().is_cluster_file();
   if (!out.empty() || !is_at_limit || test.missing_debugger.empty()) return out;
-  return labelled(palette, "stack",
-                  "to see where the program was, install " + test.missing_debugger) +
-         "\n";
+  return row("stack", "to see where the program was, install " + test.missing_debugger) + Gap{};
 }
 
 void write_test_members(JsonWriter& out, const programs::TestRun& test,

@@ -16,7 +16,7 @@ namespace ordain::cli {
 struct TestEnding {
   bool has_passed = false;
   report::TestScope scope;
-  std::string page_row;  // names the index or a failure's page, if there is one
+  Blocks page_row;  // names the index or a failure's page, if there is one
 };
 
 // The text of a test of servers and their clients. LoneCommandReport replaces it for a command.
@@ -36,18 +36,18 @@ class TestReport {
   }
 
   // `again` is the `ordain test` that repeats the run.
-  virtual std::string of_run(const programs::TestRun& test, const std::string& again,
-                             RunReport report, const TestEnding& ending) const;
+  virtual Document of_run(const programs::TestRun& test, const std::string& again, RunReport report,
+                          const TestEnding& ending) const;
   // Describes the run of a campaign whose files are in the results folder.
-  virtual std::string rows_of_seed(const programs::TestRun& test, const std::string& again,
-                                   bool fails_always) const;
+  virtual Blocks rows_of_seed(const programs::TestRun& test, const std::string& again,
+                              bool fails_always) const;
   virtual std::string summary_of(const FuzzReport& report) const {
     return report.conclusion.summary;
   }
-  virtual std::string of_campaign(const FuzzReport& report, const std::string& seed_rows,
-                                  const TestEnding& ending) const;
+  virtual Document of_campaign(const FuzzReport& report, const Blocks& seed_rows,
+                               const TestEnding& ending) const;
 
-  std::string results_row() const;
+  Blocks results_row() const;
 
  protected:
   const JobOf<TestCommand>& job_;
@@ -62,8 +62,7 @@ class TestReport {
 std::string seed_of_test(const TestCommand& command, const Scenario& scenario);
 
 // Returns a paragraph for each stack. `stored` replays the run that is in the results folder.
-std::string stack_paragraphs(const programs::TestRun& test,
-                             const std::optional<CommandLine>& stored, const Palette& palette);
+Blocks stack_paragraphs(const programs::TestRun& test, const std::optional<CommandLine>& stored);
 
 // Write members of an open object. `results` is the folder, or empty.
 void write_test_members(JsonWriter& out, const programs::TestRun& test, const std::string& results);

@@ -5,7 +5,6 @@
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
-#include "tools/cli/paragraph.h"
 #include "tools/cli/run_report.h"
 
 namespace ordain::cli {
@@ -22,16 +21,14 @@ class SetupRows {
     row->second.push_back(node);
   }
 
-  std::string text(std::string label, const Palette& palette) const {
+  Blocks text(std::string label) const {
     constexpr size_t kMostRows = 6;
-    std::string out;
+    Blocks out;
     for (size_t i = 0; i < std::min(rows_.size(), kMostRows); ++i) {
-      out += labelled(palette, std::exchange(label, ""), some_of(rows_[i].second) + rows_[i].first);
+      out += row(std::exchange(label, ""), some_of(rows_[i].second) + rows_[i].first);
     }
     if (rows_.size() <= kMostRows) return out;
-    return out + labelled(palette, "",
-                          "and " + std::to_string(rows_.size() - kMostRows) +
-                              " more (--format json lists all)");
+    return out + row("", "and {} more (--format json lists all)", rows_.size() - kMostRows);
   }
 
  private:
@@ -85,7 +82,7 @@ std::string setup_hint(const programs::SetupFindings& setup) {
 
 }  // namespace
 
-std::string setup_section(const programs::SetupFindings& setup, const Palette& palette) {
+Blocks setup_section(const programs::SetupFindings& setup) {
   SetupRows listening, refused, unresolved, isolated, errors, exceptions;
   for (const NodeSetup& node : setup.nodes) {
     if (node.is_server || !node.listening.empty())
@@ -104,11 +101,9 @@ std::string setup_section(const programs::SetupFindings& setup, const Palette& p
     hint = "The servers have started, but the client " + setup.failed_client +
            " has failed. Check its command and its code first." + (hint.empty() ? "" : " " + hint);
   }
-  return palette.paint(Colour::bold, "Check the set-up:") + "\n" +
-         listening.text("listening", palette) + refused.text("refused", palette) +
-         unresolved.text("unresolved", palette) + isolated.text("isolated", palette) +
-         errors.text("errors", palette) + exceptions.text("exception", palette) +
-         (hint.empty() ? "" : labelled(palette, "hint", hint));
+  return Paragraph{"Check the set-up:", true} + listening.text("listening") +
+         refused.text("refused") + unresolved.text("unresolved") + isolated.text("isolated") +
+         errors.text("errors") + exceptions.text("exception") + row("hint", hint);
 }
 
 }  // namespace ordain::cli

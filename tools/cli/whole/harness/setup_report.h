@@ -3,11 +3,11 @@
 
 #include <string>
 
-#include "tools/cli/terminal.h"
+#include "tools/cli/document_text.h"
 #include "tools/programs/setup_findings.h"
 
 namespace ordain::cli {
 
-std::string setup_section(const programs::SetupFindings& setup, const Palette& palette);
+Blocks setup_section(const programs::SetupFindings& setup);
 
 }  // namespace ordain::cli

@@ -1,9 +1,7 @@
 #include "tools/cli/whole/harness/software.h"
 
 #include "sim/base/text.h"
-#include "tools/cli/paragraph.h"
 #include "tools/cli/reports/json_report.h"
-#include "tools/cli/reports/result_line.h"
 
 namespace ordain::cli {
 
@@ -37,21 +35,19 @@ std::string software_summary(const std::optional<programs::ClusterDefaults>& clu
   return join(parts, ", ");
 }
 
-std::string software_lines(const std::optional<programs::ClusterDefaults>& cluster,
-                           const Palette& palette) {
-  if (!cluster) return "";
-  std::string out;
+Blocks software_lines(const std::optional<programs::ClusterDefaults>& cluster) {
+  if (!cluster) return {};
+  Blocks out;
   for (const Software& each : cluster->server_programs) {
-    out += labelled_command(palette, out.empty() ? "programs" : "",
-                            with_version(each.name, each) + ": " + each.path);
+    out += command_row(out.empty() ? "programs" : "",
+                       with_version(each.name, each) + ": " + each.path);
   }
-  if (!cluster->machine_reason.empty())
-    out += labelled(palette, "machines", machines_of_job(*cluster));
+  if (!cluster->machine_reason.empty()) out += row("machines", machines_of_job(*cluster));
   std::string packages;
   for (const Software& each : cluster->fetched_packages) {
     packages += (packages.empty() ? "" : ", ") + with_version(each.name, each);
   }
-  return packages.empty() ? out : out + labelled(palette, "packages", packages);
+  return out + row("packages", packages);
 }
 
 void write_software_members(JsonWriter& out,

@@ -5,15 +5,14 @@
 #include <string>
 
 #include "sim/base/json_writer.h"
-#include "tools/cli/terminal.h"
+#include "tools/cli/document_text.h"
 #include "tools/programs/prepared_cluster.h"
 
 namespace ordain::cli {
 
 // Without a cluster, these produce nothing. The first has no paths of this host, and is for pages.
 std::string software_summary(const std::optional<programs::ClusterDefaults>& cluster);
-std::string software_lines(const std::optional<programs::ClusterDefaults>& cluster,
-                           const Palette& palette);
+Blocks software_lines(const std::optional<programs::ClusterDefaults>& cluster);
 void write_software_members(JsonWriter& out,
                             const std::optional<programs::ClusterDefaults>& cluster);
 
