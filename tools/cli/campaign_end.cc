@@ -4,12 +4,12 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
-#include "sim/explore/campaign/junit.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/reports/failure_report.h"
 #include "tools/cli/subcommands.h"
 #include "tools/process/interrupt.h"
+#include "tools/report/junit.h"
 #include "tools/report/pages/failure_page.h"
 #include "tools/report/pages/index_page.h"
 

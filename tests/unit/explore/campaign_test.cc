@@ -7,7 +7,6 @@
 
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
-#include "sim/explore/campaign/junit.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/campaign/shard_report.h"
 #include "sim/explore/campaign/watched_run.h"
@@ -16,6 +15,7 @@
 #include "tests/support/process.h"
 #include "tests/support/samples.h"
 #include "tests/unit/explore/rogue_protocol.h"
+#include "tools/report/junit.h"
 
 namespace ordain {
 namespace {

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "sim/explore/campaign/junit.h"
 #include "tools/cli/run_report.h"
 #include "tools/files/output_file.h"
+#include "tools/report/junit.h"
 #include "tools/report/metrics.h"
 
 namespace ordain::cli {

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 
-#include "sim/explore/campaign/junit.h"
 #include "sim/run/engine_version.h"
 #include "sim/run/export/event_text.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/reports/json_report.h"
 #include "tools/programs/grader/feedback/failure_groups.h"
+#include "tools/report/junit.h"
 
 namespace ordain::cli {
 namespace {

@@ -7,7 +7,6 @@
 #include "sim/check/conclusion/listed_names.h"
 #include "sim/explore/campaign/conclude.h"
 #include "sim/explore/campaign/fault_rule_label.h"
-#include "sim/explore/campaign/junit.h"
 #include "sim/explore/counterexample/fault_needs.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/fault_effects.h"
@@ -15,6 +14,7 @@
 #include "tools/files/folder_lock.h"
 #include "tools/files/read_file.h"
 #include "tools/report/html_page.h"
+#include "tools/report/junit.h"
 #include "tools/report/pages/failure_page.h"
 #include "tools/report/plot_page.h"
 

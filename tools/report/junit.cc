@@ -1,4 +1,4 @@
-#include "sim/explore/campaign/junit.h"
+#include "tools/report/junit.h"
 
 #include <algorithm>
 
