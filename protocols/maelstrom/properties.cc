@@ -21,7 +21,7 @@ using check::verdict::TestRule;
 
 struct HistoryCheck {
   PropertyText text;
-  bool (*applies)(const Settings&) = [](const Settings&) { return false; };
+  bool (*applies)(const Settings&) = nullptr;  // null: it applies always, and needs no history
   TestRule rule = TestRule::consistency;
 };
 
@@ -76,7 +76,9 @@ constexpr HistoryCheck kHistoryChecks[] = {
 class HistoryProperty final : public PropertyOf<HistoryProperty> {
  public:
   HistoryProperty(const HistoryCheck& row, const Settings& settings)
-      : row_(&row), settings_(settings), applies_(row.applies(settings)) {}
+      : row_(&row),
+        settings_(settings),
+        applies_(row.applies != nullptr && row.applies(settings)) {}
 
   std::string_view name() const override { return row_->text.name; }
   PropertyKind kind() const override { return row_->text.kind; }
@@ -252,10 +254,12 @@ template <class Ledger, class Evidence>
 void add_ledger(Reports reports, Ledger (*make)(const Settings&),
                 std::vector<WorkloadProperty>& out) {
   for (const PropertyText& text : Ledger::properties()) {
-    out.push_back({text, [text, reports, make](const Settings& settings) {
+    out.push_back({text,
+                   [text, reports, make](const Settings& settings) {
                      return std::make_unique<LedgerProperty<Ledger, Evidence>>(
                          text, settings.roster, make(settings), settings.reports == reports);
-                   }});
+                   },
+                   [reports](const Settings& settings) { return settings.reports == reports; }});
   }
 }
 
@@ -279,13 +283,16 @@ check::verdict::TestPlan test_plan(const Settings& settings) {
 std::vector<WorkloadProperty> workload_properties() {
   std::vector<WorkloadProperty> out;
   for (const HistoryCheck& row : kHistoryChecks) {
-    out.push_back({row.text, [&row](const Settings& settings) {
+    out.push_back({row.text,
+                   [&row](const Settings& settings) {
                      return std::make_unique<HistoryProperty>(row, settings);
-                   }});
+                   },
+                   row.applies});
   }
-  out.push_back({LinearizableRegisters::kText, [](const Settings& settings) {
-                   return std::make_unique<LinearizableRegisters>(settings);
-                 }});
+  out.push_back(
+      {LinearizableRegisters::kText,
+       [](const Settings& settings) { return std::make_unique<LinearizableRegisters>(settings); },
+       runs_workload<Workload::lin_kv>});
   add_ledger<RaftLedger, RaftEvidence>(
       Reports::raft, [](const Settings& test) { return RaftLedger(test.roster); }, out);
   add_ledger<CommitLedger, CommitEvidence>(

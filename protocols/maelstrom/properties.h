@@ -14,6 +14,7 @@ namespace ordain::maelstrom {
 struct WorkloadProperty {
   PropertyText text;
   std::function<std::unique_ptr<Property>(const Settings&)> make;
+  std::function<bool(const Settings&)> applies;
 };
 
 std::vector<WorkloadProperty> workload_properties();

@@ -321,6 +321,9 @@ std::vector<PropertyEntry> property_entries() {
     out.push_back(
         {std::string(property.text.name), std::string(property.text.about), property.text.kind,
          [make = property.make](const ClusterPlan& plan) { return make(settings_of(plan)); }});
+    out.back().applies = [applies = property.applies](const ClusterPlan& plan) {
+      return !applies || applies(settings_of(plan));
+    };
   }
   out.push_back(hosting::assertion_property());
   return out;

@@ -93,6 +93,8 @@ struct PropertyEntry {
   // It relies on the facts of every server, so it is switched off once one is Byzantine.
   bool needs_honest_servers = false;
   bool is_implied = false;  // the protocol has it without asking for it
+  // If this returns false, such as for another workload, no report lists it as checked.
+  std::function<bool(const ClusterPlan&)> applies{};
 };
 
 // A part that a protocol gives to some of a scenario's groups: a group of this name, with or

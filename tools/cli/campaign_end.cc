@@ -1,5 +1,6 @@
 #include "tools/cli/campaign_end.h"
 
+#include <algorithm>
 #include <filesystem>
 
 #include "sim/base/error.h"
@@ -9,7 +10,6 @@
 #include "tools/cli/reports/failure_report.h"
 #include "tools/cli/subcommands.h"
 #include "tools/process/interrupt.h"
-#include "tools/report/junit.h"
 #include "tools/report/pages/failure_page.h"
 #include "tools/report/pages/index_page.h"
 
@@ -45,8 +45,19 @@ CampaignEnd::CampaignEnd(const Job& job, CampaignCommand& command) : job_(job), 
     }
   };
   folder_.emplace(command.repros.folder);  // first, since the JUnit file may be in it
-  if (!command.junit.empty()) junit_.emplace("--junit", command.junit);
+  junit_.emplace("", command.junit);
   if (!command.page.empty()) page_.emplace("--report", command.page);
+}
+
+Blocks index_row(const api::FuzzOutcome& outcome, const std::string& folder) {
+  const auto pages = std::ranges::count_if(outcome.failures, [&](const SavedFailure& saved) {
+    return !saved.repro.empty() &&
+           primary_failure(outcome.campaign.scenarios[saved.scenario], saved.failure) == nullptr;
+  });
+  const std::string path = std::filesystem::path(folder) / "index.html";
+  std::error_code ignored;
+  const bool is_own = report::is_result_page(path) || !std::filesystem::exists(path, ignored);
+  return command_row("index", pages > 1 && is_own ? path : "").only_in(Medium::terminal);
 }
 
 Blocks CampaignEnd::resume_row(const api::FuzzOutcome& outcome) const {
@@ -63,28 +74,30 @@ Report CampaignEnd::report_on(const api::FuzzOutcome& outcome) {
                    outcome.options};
   shown.command = &command_;
   shown.runs_earlier_build = job_.runs_earlier_build();
-  const std::string index = report::save_index_of_repros(outcome, command_.repros.folder);
+
   const std::vector<const SavedFailure*> failures = primary_failures(shown);
   Document document = fuzz_document(shown);
-  document.blocks += (command_row("index", failures.size() > 1 ? index : "") + resume_row(outcome))
-                         .only_in(Medium::terminal);
+  document.blocks +=
+      (index_row(outcome, command_.repros.folder) + resume_row(outcome)).only_in(Medium::terminal);
   Report out = job_.report(document, [&](JsonWriter& json) { write_members(json, shown); });
   for (const Problem& warning : outcome.warnings) out.add({{warning.text()}});
 
-  out.add_file(junit_, [this, outcome](const Document&) {
-    return junit_xml(outcome.scenarios, outcome.campaign, job_.registry);
+  junit_->add_junit(out, "ordain fuzz",
+                    [&] { return campaign_suites(registry, outcome.scenarios, outcome.campaign); });
+  std::optional<SavedFailure> only;  // its own page says more than an index of one
+  if (failures.size() == 1 && !failures[0]->steps.empty() && !failures[0]->failure.expected &&
+      !interrupted())
+    only = *failures[0];
+  out.saves.emplace_back([this, &registry, outcome, only](const Document& whole) {
+    report::save_index_of_repros(whole, registry, outcome, command_.repros.folder);
+    if (!page_) return;
+    if (only) {
+      return write_failure_page(whole, registry, *page_, api::load(registry, only->repro),
+                                only->steps, only->failure.again);
+    }
+    const std::string folder = std::filesystem::absolute(command_.page).parent_path();
+    save_text(*page_, report::index_page(whole, registry, outcome, folder));
   });
-  if (page_ && failures.size() == 1 && !failures[0]->steps.empty() &&
-      !failures[0]->failure.expected && !interrupted()) {
-    out.saves.emplace_back([this, only = *failures[0]](const Document&) {
-      write_failure_page(job_.registry, *page_, api::load(job_.registry, only.repro), only.steps,
-                         only.failure.again);
-    });
-  } else {
-    out.add_file(page_, [this, outcome](const Document&) {
-      return report::index_page(outcome, std::filesystem::absolute(command_.page).parent_path());
-    });
-  }
 
   // What could not be written is told at the end, and is no success.
   std::string trouble = outcome.campaign.trouble;

@@ -9,6 +9,7 @@
 #include "tools/api/save_failures.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/job.h"
+#include "tools/cli/reports/summary_files.h"
 #include "tools/files/output_file.h"
 
 namespace ordain::cli {
@@ -27,6 +28,9 @@ struct CampaignCommand : Command {
 
 void add_end_options(CLI::App& verb, CampaignCommand& command);
 
+// Names the index in the folder of the repros, if that will list several failures.
+Blocks index_row(const api::FuzzOutcome& outcome, const std::string& folder);
+
 // Made before the first run: what cannot be written is told then. Throws InputError.
 class CampaignEnd {
  public:
@@ -41,7 +45,8 @@ class CampaignEnd {
   const Job& job_;
   const CampaignCommand& command_;
   std::optional<api::ReproFolder> folder_;
-  std::optional<OutputFile> junit_, page_;
+  std::optional<SummaryFiles> junit_;
+  std::optional<OutputFile> page_;
 };
 
 }  // namespace ordain::cli

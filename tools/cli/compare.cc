@@ -254,7 +254,7 @@ Report run_comparison(RunJob& job) {
   const std::string summary =
       compared.empty() ? outcome.conclusion.summary
                        : runs_summary(report.scenario, job.seeds(), rows.runs, outcome.conclusion);
-  std::vector<std::string> notes = compare_notes(report);
+
   Blocks blocks;
   for (const VerdictReason& failure : failures.reasons)
     blocks += row("first", failure.text) + command_row("reproduce", failure.again);
@@ -263,16 +263,10 @@ Report run_comparison(RunJob& job) {
     blocks +=
         row("swarm", note) + command_row("calm", job.output.json() ? "" : calm_comparison(job));
   if (!compared.empty()) blocks += row("workloads", workloads_note(job));
-  for (const std::string& note : {swarm_note(job.loaded()), workloads_note(job)}) {
-    if (!note.empty()) notes.push_back(note);
-  }
-  for (const VerdictReason& failure : failures.reasons)
-    notes.insert(notes.end(), {failure.text, "Reproduce: " + failure.again});
   if (job.output.format == "csv") stream_csv(job.printer, rows);
   Report out = job.report({with_summary(outcome.conclusion, summary), blocks},
                           [&](JsonWriter& json) { write_members(json, report); });
-  job.files->add_page(
-      out, [&] { return summary_page(report.scenario, outcome.status, summary, notes, rows); });
+  job.files->add_page(out, report.scenario, rows);
   return out;
 }
 

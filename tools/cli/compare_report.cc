@@ -16,6 +16,22 @@ void write_percentiles(JsonWriter& out, std::string_view name, const std::vector
   out.end_object();
 }
 
+// Returns a sentence for each variant that has settings of its own or ignores some.
+std::vector<std::string> compare_notes(const CompareReport& report) {
+  std::vector<std::string> out, waited;
+  for (const Contender& c : report.contenders) {
+    if (!c.config.empty()) out.push_back(c.heading + " is " + c.protocol + " with " + c.config);
+    if (!c.left_out.empty()) out.push_back(left_out_text(c.heading, c));
+    const size_t all = c.measures.latencies_ns.size(), counted = c.measures.message_delays.size();
+    if (counted < all)
+      waited.push_back(fmt::format("{} of {} in {}", all - counted, all, c.heading));
+  }
+  if (!waited.empty())
+    out.push_back("Round trips omit the operations that waited for a timer or another operation: " +
+                  join(waited, ", ") + ".");
+  return out;
+}
+
 }  // namespace
 
 void write_measurements(JsonWriter& out, const Contender& c) {
@@ -59,21 +75,6 @@ void write_measurements(JsonWriter& out, const Contender& c) {
 
 std::string left_out_text(const std::string& name, const Contender& contender) {
   return name + " ignores these settings: " + join(contender.left_out, ", ");
-}
-
-std::vector<std::string> compare_notes(const CompareReport& report) {
-  std::vector<std::string> out, waited;
-  for (const Contender& c : report.contenders) {
-    if (!c.config.empty()) out.push_back(c.heading + " is " + c.protocol + " with " + c.config);
-    if (!c.left_out.empty()) out.push_back(left_out_text(c.heading, c));
-    const size_t all = c.measures.latencies_ns.size(), counted = c.measures.message_delays.size();
-    if (counted < all)
-      waited.push_back(fmt::format("{} of {} in {}", all - counted, all, c.heading));
-  }
-  if (!waited.empty())
-    out.push_back("Round trips omit the operations that waited for a timer or another operation: " +
-                  join(waited, ", ") + ".");
-  return out;
 }
 
 Blocks compare_blocks(const CompareReport& report) {

@@ -23,8 +23,6 @@ struct CompareReport {
 
 // Returns "raft ignores these settings: /config/retry".
 std::string left_out_text(const std::string& name, const Contender& contender);
-// Returns a sentence for each variant that has settings of its own or ignores some.
-std::vector<std::string> compare_notes(const CompareReport& report);
 // Writes the members of a contender's JSON object.
 void write_measurements(JsonWriter& out, const Contender& c);
 

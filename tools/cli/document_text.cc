@@ -92,11 +92,9 @@ std::string lines_of(const Blocks& blocks, const BlockText& text, Medium medium,
   bool follows_gap = false;
   for (const report::Block& block : blocks) {
     if (block.medium != Medium::any && block.medium != medium) continue;
-    if (std::holds_alternative<Gap>(block.content)) {
-      follows_gap = true;
-      continue;
-    }
+    follows_gap |= std::holds_alternative<Gap>(block.content);
     const std::string lines = std::visit(text, block.content);
+    if (lines.empty()) continue;
     if (std::exchange(follows_gap, false) && !out.ends_with("\n\n") && !lines.starts_with('\n'))
       out += '\n';
     out += lines;
@@ -125,7 +123,8 @@ std::string quiet_text(const Document& document, const Palette& palette) {
   if (document.conclusion.passed() && !document.is_reproduced()) return out;
   for (const report::Block& block : document.blocks) {
     const Row* row = std::get_if<Row>(&block.content);
-    if (row != nullptr && is_listed(row->label, {"reproduce", "from seed"}))
+    if (row != nullptr && (block.medium != Medium::file || row->label == "from seed") &&
+        is_listed(row->label, {"reproduce", "from seed"}))
       out += BlockText{document, palette}(*row);
   }
   return out;

@@ -4,6 +4,7 @@
 
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
+#include "tools/report/metrics.h"
 
 namespace ordain::cli {
 namespace {
@@ -16,10 +17,10 @@ bool tells(const std::vector<Contender>& contenders, uint64_t RunMeasures::*coun
                      [&](ContenderRef c) { return c.measures.*count > 0; });
 }
 
-// a / b in tenths, rounded down.
+// a / b in tenths, as a sweep rounds it.
 std::optional<int64_t> per(uint64_t a, uint64_t b) {
   if (b == 0) return std::nullopt;
-  return static_cast<int64_t>(a / b * 10 + a % b * 10 / b);
+  return report::quotient("", "", a, b).tenths;
 }
 
 Figure number(std::string name, uint64_t RunMeasures::*count) {

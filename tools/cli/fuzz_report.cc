@@ -60,7 +60,8 @@ Blocks seed_row(const FuzzReport& report, const SavedFailure& saved) {
   const RunSummary& run = saved.failure.first;
   const bool has_new_seeds = report.command != nullptr && report.command->seed.is_random;
   if (!has_new_seeds && !saved.repro.empty() && !run.token.empty())
-    return row("seed", run.token + " (for --seed, if you lack the saved file)");
+    return row("seed", run.token + " (for --seed, if you lack the saved file)") +
+           command_row("from seed", saved.failure.seed_command).only_in(Medium::file);
   if (!saved.failure.seed_command.empty())
     return command_row("from seed", saved.failure.seed_command);
   if (!run.token.empty()) return command_row("seed", run.token);
@@ -117,12 +118,13 @@ Blocks heading_of_failure(const FuzzReport& report, const SavedFailure& saved) {
 
 Blocks failure_blocks(const FuzzReport& report, const SavedFailure& saved) {
   const DistinctFailure& failure = saved.failure;
-  Blocks out = heading_of_failure(report, saved) + duplicates_row(report, saved) +
-               set_apart(StepList{saved.steps, "shrunk"}) + last_state_lines(saved) +
-               row("warning", saved.trouble);
+  Blocks out = failure_section(saved) + heading_of_failure(report, saved) +
+               duplicates_row(report, saved) + set_apart(StepList{saved.steps, "shrunk"}) +
+               last_state_lines(saved) + row("warning", saved.trouble);
   if (saved.steps.empty())  // the steps say what mattered
     out += row("swarm", with_rounded_durations(join(failure.first.swarm, ", ")));
-  out += seed_row(report, saved) + continue_lines(report.registry, saved) +
+  out += row("fingerprint", hex64(failure.violation.fingerprint)).only_in(Medium::file) +
+         seed_row(report, saved) + continue_lines(report.registry, saved) +
          cited_history_line(saved, report.scenarios[saved.scenario].scenario) +
          command_row("story", saved.shrunk_story) + command_row("evidence", saved.evidence);
   if (saved.repro.empty()) return out;
@@ -351,7 +353,8 @@ Document fuzz_document(const FuzzReport& report) {
   const std::vector<SystemRange> systems = system_ranges(report.scenarios);
   for (const SystemRange& system : systems) {
     const size_t i = system.first;
-    out += Gap{} + (system.size() > 1 ? system_rows(report, system) : scenario_rows(report, i)) +
+    out += Gap{} + Section{} +
+           (system.size() > 1 ? system_rows(report, system) : scenario_rows(report, i)) +
            coverage_hint_row(report.outcome.scenarios[i]);
     for (const VerdictReason& reason : report.outcome.scenarios[i].objections) {
       if (reason.rule != VerdictRule::expectation) continue;

@@ -29,10 +29,18 @@ Job::Job(Command& command, Printer& to)
   if (command.seed.is_random) command.seed.text = std::to_string(random_seed());
 }
 
+void Job::show(const Report& report) {
+  const Document whole = printer.completed(report);
+  printer.print(report);
+  for (const Save& save : report.saves) {
+    if (save) output_errors.attempt([&] { save(whole); });
+  }
+}
+
 int Job::print(const Report& report) {
-  const int status = printer.print(report);
+  show(report);
   output_errors.throw_first();
-  return status;
+  return report.status;
 }
 
 // Each death leads to a more careful execution, so there are at most four.

@@ -63,6 +63,8 @@ class Job {
  protected:
   // In a supervised command, what follows is executed again if it crashes. Returns in a child.
   void checkpoint();
+  // Prints the report and saves its files, whose errors it adds to `output_errors`.
+  void show(const Report& report);
 
   bool sets_own_checkpoint_ = false;  // otherwise it is at the start of execute()
   bool starts_from_failure_ = false;  // its other runs only serve to explain that failure

@@ -48,21 +48,20 @@ void Printer::begin(const CommandLine& line, const OutputOptions& output) {
 }
 
 int Printer::print(const Report& report) {
-  Document document = report.document.value_or(Document{});
-  document.warnings = warnings_of(report);
   const Palette palette = output_.palette();
   if (output_.json() && report.members) {
     write_once(stdout, json_of(report));
   } else if (!report.document) {
     write_once(stdout, report.output);
   } else if (output_.format == "csv") {  // stdout has the rows
-    if (!document.conclusion.passed()) note(quiet_text(document, palette));
+    if (report.status != 0) note(quiet_text(*report.document, palette));
   } else {
-    write_once(stdout, output_.quiet ? quiet_text(document, palette) : text_of(document, palette));
+    write_once(stdout, output_.quiet ? quiet_text(*report.document, palette)
+                                     : text_of(*report.document, palette));
   }
   warn(report.warnings);
   note(report.errors);
-  for (const auto& save : report.saves) save(document);
+
   unreported_.clear();
   return report.status;
 }
@@ -73,6 +72,12 @@ std::vector<std::string> Printer::warnings_of(const Report& report) const {
   for (const Warning& warning : report.warnings) {
     if (!is_listed(warning.text, out)) out.push_back(warning.text);
   }
+  return out;
+}
+
+Document Printer::completed(const Report& report) const {
+  Document out = report.document.value_or(Document{});
+  out.warnings = warnings_of(report);
   return out;
 }
 

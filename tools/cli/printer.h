@@ -16,6 +16,9 @@
 
 namespace ordain::cli {
 
+// Writes a file. It gets the report's document with all warnings.
+using Save = std::function<void(const Document&)>;
+
 struct Report {
   int status = 0;
   std::string output{};  // for stdout, of a command without a verdict, such as `list`
@@ -23,8 +26,8 @@ struct Report {
   std::optional<Document> document{};
   std::optional<std::string> members{};  // of its JSON object, besides the document's own
   Warnings warnings{};
-  // These run last, so that a file that cannot be written does not cost the verdict.
-  std::vector<std::function<void(const Document&)>> saves{};
+  // A job runs these last, so that a file that cannot be written does not cost the verdict.
+  std::vector<Save> saves{};  // an empty one is skipped
 
   void add(const Warnings& more) { warnings.insert(warnings.end(), more.begin(), more.end()); }
   void add_error(const std::string& message, const std::string& guide = "");
@@ -46,6 +49,7 @@ class Printer {
   void begin(const CommandLine& line, const OutputOptions& output);
   // Returns the report's status. A command over several files prints a report for each.
   int print(const Report& report);
+  Document completed(const Report& report) const;  // with all its warnings
   // Returns the report's JSON object, with all its warnings. Requires its members.
   std::string json_of(const Report& report) const;
 

@@ -67,15 +67,20 @@ std::string fix_outcome(const api::ReplayOutcome& outcome) {
   return others.empty() ? out : out + "; the violation does not recur in " + others;
 }
 
-std::optional<CommandLine> trial_command(const Job& job, const api::ReplayOutcome& outcome,
-                                         const ScenarioOptions& given) {
+std::optional<DecidingRun> deciding_run(const Job& job, const api::ReplayOutcome& outcome,
+                                        const ScenarioOptions& given) {
   const api::FixTrial* trial = deciding_trial(outcome);
   if (trial == nullptr || (trial->is_of_search && trial->repro.empty())) return std::nullopt;
-  if (trial->is_of_search) return suggested_command(job.registry, "replay", trial->repro);
+  if (trial->is_of_search) {
+    return DecidingRun{{trial->repro, {}, {}},
+                       suggested_command(job.registry, "replay", trial->repro),
+                       trial->violation.has_value()};
+  }
   ScenarioOptions again = given.repeatable(outcome.run.scenario);
   again.request.unshrunk |= trial->is_of_original;
   again.request.add_settings(trial->settings);
-  return job.suggest("replay", again, outcome.run.scenario, {{"--expect-pass"}});
+  return DecidingRun{again, job.suggest("replay", again, outcome.run.scenario, {{"--expect-pass"}}),
+                     trial->violation.has_value()};
 }
 
 void write_trial_members(JsonWriter& out, const api::ReplayOutcome& outcome) {

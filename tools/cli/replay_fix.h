@@ -15,9 +15,14 @@ namespace ordain::cli {
 
 std::string fix_outcome(const api::ReplayOutcome& outcome);
 
-// Returns the command for the further run that has kept the check from passing, if any.
-std::optional<CommandLine> trial_command(const Job& job, const api::ReplayOutcome& outcome,
-                                         const ScenarioOptions& given);
+// The further run that has kept the check from passing.
+struct DecidingRun {
+  ScenarioOptions source;
+  CommandLine command;
+  bool has_violation = false;
+};
+std::optional<DecidingRun> deciding_run(const Job& job, const api::ReplayOutcome& outcome,
+                                        const ScenarioOptions& given);
 
 void write_trial_members(JsonWriter& out, const api::ReplayOutcome& outcome);
 

@@ -144,10 +144,10 @@ Report run_many(RunJob& job) {
     write_seeds(json, job, outcome, unfinished, wall_ms);
   });
   out.add(job.warnings_of(outcome.warnings, outcome.conclusion));
-  job.files->add_junit(out, [&] {
+  job.files->add_junit(out, "ordain run", [&] {
     JunitSuite suite =
-        checked_suite(job.registry, scenario, outcome.conclusion, outcome.runs, outcome.probes,
-                      [&](uint64_t seed) { return job.seed_command(seed).text(); });
+        junit_suite(job.registry, scenario, outcome.conclusion, outcome.runs, outcome.probes,
+                    [&](uint64_t seed) { return job.seed_command(seed).text(); });
     add_unfinished_case(suite, unfinished);
     return std::vector{suite};
   });

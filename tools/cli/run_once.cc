@@ -80,10 +80,11 @@ Report run_and_report(RunJob& job, const PreparedRun& prepared) {
   report.closing =
       told.why || !told.files.report.empty()
           ? page_row(told.files.report)
-          : row("next", "add --why to shrink this run, and --report FILE.html for its page");
+          : row("next", "add --why to shrink this run, and --report FILE.html for its page")
+                .only_in(Medium::terminal);
   if (run.violation() != nullptr && run.violation()->property == kNoHang)
     report.closing = page_row(told.files.report);  // a hang is not shrunk
-  job.output_errors.attempt([&] { printer.write_report(run, report.replay); });
+
   if (!job.output_errors.all.empty()) report.closing = {};
 
   // Further settings would not apply to the run of a token or of a compared variant.
@@ -96,6 +97,7 @@ Report run_and_report(RunJob& job, const PreparedRun& prepared) {
 
   Report out = make_report(report, job.output, stopwatch.ms());
   out.document->blocks += explanation;
+  out.saves.push_back(printer.files().page_of(run, report.replay));
   out.add(job.warnings_of(run.warnings, run.conclusion));
   if (run.divergence) out.errors += divergence_text(*run.divergence, run.names);
   job.files->add_junit(out, report);
@@ -113,7 +115,8 @@ Report show_state(const RunJob& job, const PreparedRun& prepared) {
     RunPrinter printer(job, scenario, silent);
     const api::RunOutcome run = api::run(job.registry, prepared, printer.run_options());
     printer.finish(run, true);
-    printer.write_report(run, "");
+    if (const Save page = printer.files().page_of(run, ""))
+      page(run_document(report_of(job.registry, run), {}));
   }
   Conclusion whole;  // --at gives no verdict, because the rest of the run may hang
   return state_report(prepared, wanted, job.output, &whole);

@@ -123,7 +123,7 @@ RunOutputs::RunOutputs(const Job& job, const RunOutputOptions& options, const Sc
     history_.emplace("--history", options.history);
   }
   if (!options.report.empty()) {
-    report_.emplace("--report", options.report);
+    report_ = std::make_shared<OutputFile>("--report", options.report);
     try {
       chart_library_ = report::read_chart_library();
     } catch (const InputError& error) {
@@ -140,11 +140,6 @@ RunOutputs::RunOutputs(const Job& job, const RunOutputOptions& options, const Sc
     }
   }
   if (!options.repro.empty()) repro_.emplace("--save-repro", options.repro, scenario.source);
-}
-
-void RunOutputs::write(const Scenario& scenario, const RunResult& result, const Names& names) {
-  write_data(scenario, result, names);
-  write_plots(scenario, result, conclude(scenario, result));
 }
 
 void RunOutputs::write_data(const Scenario& scenario, const RunResult& result, const Names& names) {
@@ -172,36 +167,40 @@ void RunOutputs::write_folders(const api::ProgramFolders& folders) const {
   if (wants_folders()) export_program_folders(folders, program_folders_);
 }
 
-void RunOutputs::write_report(const api::RunOutcome& run, const std::string& command,
-                              const api::SavedFailure& saved) {
-  if (!report_) return;
-  if (run.violation() == nullptr || run.divergence || interrupted()) {
-    return write_plots(run.scenario, run.result, run.conclusion);
-  }
-  const std::string plots =
-      report::plots_html(plots_.finish("", "", run.result, run.conclusion), chart_library_);
+Save RunOutputs::page_of(const api::RunOutcome& run, const std::string& command,
+                         const api::SavedFailure& saved) {
+  if (!report_ || run.violation() == nullptr || run.divergence || interrupted())
+    return page_of_plots(run.scenario, run.result);
+  const std::string plots = report::plots_html(plots_.finish(run.result), chart_library_);
   const std::string earlier = "<p class=note>These are of the run before shrinking.</p>" + plots;
   if (saved.shrunk && !saved.repro.empty()) {
-    return write_failure_page(job_.registry, *report_, api::load(job_.registry, saved.repro),
-                              saved.steps, saved.failure.again, earlier);
+    return page_of_failure(
+        [&job = job_, path = saved.repro] { return api::load(job.registry, path); }, saved.steps,
+        saved.failure.again, earlier);
   }
   if (run.cause && run.cause->shrunk_run) {
-    return write_failure_page(job_.registry, *report_, *run.cause->shrunk_run,
-                              run.cause->counterexample, command + " --why", earlier);
+    return page_of_failure([shrunk = *run.cause->shrunk_run] { return shrunk; },
+                           run.cause->counterexample, command + " --why", earlier);
   }
-  write_failure_page(job_.registry, *report_, run.scenario, run.steps, command, plots);
+  return page_of_failure([own = run.scenario] { return own; }, run.steps, command, plots);
 }
 
-void RunOutputs::write_plots(const Scenario& scenario, const RunResult& result,
-                             const Conclusion& conclusion) {
-  if (!report_) return;
-  report::PlotPage page =
-      plots_.finish(scenario.name, scenario.protocol + ", seed " + std::to_string(result.seed),
-                    result, conclusion);
-  if (scenario.expect.verdict != Verdict::pass) {
-    page.notes.insert(page.notes.begin(), "The scenario expects: " + scenario.expect.text() + ".");
-  }
-  save_text(*report_, report::plot_page_html(page, chart_library_));
+Save RunOutputs::page_of_plots(const Scenario& scenario, const RunResult& result) {
+  if (!report_) return {};
+  const std::string title = fmt::format("{}, seed {}", scenario.name, result.seed);
+  return [file = report_, title, plots = plots_.finish(result),
+          library = chart_library_](const Document& whole) {
+    save_text(*file, report::plot_page_html(title, whole, plots, library));
+  };
+}
+
+Save RunOutputs::page_of_failure(std::function<Scenario()> load, const NumberedSteps& steps,
+                                 const std::string& command, const std::string& plots) const {
+  if (!report_) return {};
+  return [file = report_, &registry = job_.registry, load = std::move(load), steps, command,
+          plots](const Document& whole) {
+    write_failure_page(whole, registry, *file, load(), steps, command, plots);
+  };
 }
 
 void RunOutputs::write_history(const Scenario& scenario, const RunResult& result,

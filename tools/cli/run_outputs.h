@@ -5,6 +5,7 @@
 #include <ordain/fuzz.h>
 
 #include <CLI/CLI.hpp>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -15,6 +16,7 @@
 #include "tools/api/run_steps.h"
 #include "tools/cli/job.h"
 #include "tools/cli/page_file.h"
+#include "tools/cli/printer.h"
 #include "tools/files/output_file.h"
 #include "tools/files/output_folder.h"
 #include "tools/report/run_plots.h"
@@ -54,27 +56,31 @@ class RunOutputs {
   bool wants_folders() const { return !program_folders_.empty(); }
   void write_folders(const api::ProgramFolders& folders) const;
   // If so, take() must get each event of the run.
-  bool wants_events() const { return report_.has_value(); }
+  bool wants_events() const { return report_ != nullptr; }
   void take(const TraceEvent& event, const Names& names) {
     if (report_) plots_.take(event, names);
   }
-  void write(const Scenario& scenario, const RunResult& result, const Names& names);
-  // Writes all but the report, for a run whose conclusion may still change.
+
+  // Writes all but the page and the repro.
   void write_data(const Scenario& scenario, const RunResult& result, const Names& names);
-  // Writes the page of the run's failure, or else its plots. The failure is shown as `saved` or
-  // --why has shrunk it. `command` replays it.
-  void write_report(const api::RunOutcome& run, const std::string& command,
-                    const api::SavedFailure& saved = {});
+  // These return what writes the page of --report, which needs the command's verdict. It shows the
+  // run's failure, as `saved` or --why has shrunk it, or else its plots. `command` replays it.
+  Save page_of(const api::RunOutcome& run, const std::string& command,
+               const api::SavedFailure& saved = {});
+  Save page_of_plots(const Scenario& scenario, const RunResult& result);
+  // `load` returns the failing run, and `plots` is HTML for it.
+  Save page_of_failure(std::function<Scenario()> load, const NumberedSteps& steps,
+                       const std::string& command, const std::string& plots = "") const;
   // `result`: of a run that ended with its violation, as a replay does.
   void write_repro(const Scenario& scenario, const RunResult& result,
                    const std::optional<ToldWhy>& why);
 
  private:
-  void write_plots(const Scenario& scenario, const RunResult& result, const Conclusion& conclusion);
   void write_history(const Scenario& scenario, const RunResult& result, const Names& names);
 
   const Job& job_;
-  std::optional<OutputFile> trace_, history_, repro_, report_;
+  std::optional<OutputFile> trace_, history_, repro_;
+  std::shared_ptr<OutputFile> report_;  // it is written after this object has gone
   report::RunPlots plots_;
   std::string chart_library_;
   std::optional<OutputFolder> folder_;

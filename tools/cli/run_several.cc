@@ -126,8 +126,8 @@ Report run_several(RunJob& job) {
         job.printer.warn(
             undetected_mutant_warnings(job.registry, scenario, job.command.scenario.request));
       suites.push_back(
-          checked_suite(job.registry, scenario, conclusion, result.runs, result.probes,
-                        [&](uint64_t seed) { return job.seed_command(seed, i).text(); }));
+          junit_suite(job.registry, scenario, conclusion, result.runs, result.probes,
+                      [&](uint64_t seed) { return job.seed_command(seed, i).text(); }));
       if (conclusion.status() == api::Status::interrupted) break;
     }
   } catch (const Interrupted&) {  // the unfinished run does not count
@@ -137,8 +137,8 @@ Report run_several(RunJob& job) {
   Conclusion skipped;
   skipped.add({VerdictRule::completion, "interrupted before the scenario finished"});
   for (size_t i = results.size(); i < job.scenarios.size(); ++i)
-    suites.push_back(junit_suite(job.scenarios[i].scenario, skipped, 0, {}));
-  job.files->add_junit(out, [&] { return suites; });
+    suites.push_back(junit_suite(job.registry, job.scenarios[i].scenario, skipped, 0, {}));
+  job.files->add_junit(out, "ordain run", [&] { return suites; });
   return out;
 }
 

@@ -72,21 +72,12 @@ class SweepReport {
     out.field("wall_ms", wall_ms);
   }
 
-  report::PlotPage page() const {
-    std::vector<std::string> more = notes();
-    if (const api::SweepPoint* point = first_failing()) {
-      more.push_back(point->measured.heading + ", " + failure(*point));
-      more.push_back("Reproduce: " + command(*point));
-    }
-    return summary_page(job_.loaded().name, outcome_.status, summary_, more, rows_);
-  }
-
   std::vector<JunitSuite> suites() const {
     std::vector<JunitSuite> out;
     for (const api::SweepPoint& point : outcome_.points) {
-      out.push_back(checked_suite(job_.registry, point.scenario, point.runs.conclusion,
-                                  point.runs.runs, point.runs.probes,
-                                  [&](uint64_t seed) { return command(point, seed); }));
+      out.push_back(junit_suite(job_.registry, point.scenario, point.runs.conclusion,
+                                point.runs.runs, point.runs.probes,
+                                [&](uint64_t seed) { return command(point, seed); }));
       if (!point.values.empty()) out.back().name += " " + point.measured.heading;
     }
     return out;
@@ -128,7 +119,7 @@ class SweepReport {
   }
 
   // Breaks each heading at its last blank or slash: "latency" above "p50".
-  static report::Rows with_two_line_heading(report::Rows table) {
+  static Cells with_two_line_heading(Cells table) {
     std::vector<std::string> above;
     for (std::string& heading : table[0]) {
       const size_t cut = heading.find_last_of(" /");
@@ -193,8 +184,8 @@ Report run_sweep(RunJob& job) {
   Report out =
       job.report(report.document(), [&](JsonWriter& json) { report.write(json, stopwatch.ms()); });
   out.add(job.warnings_of(outcome.warnings, outcome.conclusion));
-  job.files->add_page(out, [&] { return report.page(); });
-  job.files->add_junit(out, [&] { return report.suites(); });
+  job.files->add_page(out, job.loaded().name, report.rows());
+  job.files->add_junit(out, "ordain run", [&] { return report.suites(); });
   return out;
 }
 

@@ -50,9 +50,7 @@ class RunPrinter {
   void note(const std::string& lines) { display_.note(lines); }
   // Returns the timeline for RunReport; "" if it was printed during the run, or is not wanted.
   std::string finish(const api::RunOutcome& run, bool stopped_at_violation);
-  void write_report(const api::RunOutcome& run, const std::string& command) {
-    files_.write_report(run, command);
-  }
+  RunOutputs& files() { return files_; }
 
  private:
   void take(const TraceEvent& event);

@@ -207,8 +207,9 @@ class CheckJob : public JobOf<CheckCommand> {
     const CheckResult result = timed_check(request);
     Report out = report_on(*this, request, result);
     if (page_)
-      out.add_file(page_,
-                   [result](const Document&) { return report::check_page(result.judgement); });
+      out.add_file(page_, [result](const Document& whole) {
+        return report::check_page(whole, result.judgement);
+      });
     return out;
   }
 

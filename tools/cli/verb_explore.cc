@@ -223,10 +223,10 @@ void ExploreJob::add_page(Report& to, const std::optional<Scenario>& failing,
     return;
   }
   to.document->blocks += page_row(command.page);
-  to.saves.emplace_back([=, this](const Document&) {
+  to.saves.emplace_back([=, this](const Document& whole) {
     const std::string again =
         saved.empty() ? "" : suggested_command(registry, "replay", saved).text();
-    if (page_) write_failure_page(registry, *page_, *failing, steps, again);
+    if (page_) write_failure_page(whole, registry, *page_, *failing, steps, again);
   });
 }
 

@@ -15,6 +15,7 @@
 #include "sim/run/engine_version.h"
 #include "sim/scenario/request/stated_bounds.h"
 #include "tools/api/loading/scenario_names.h"
+#include "tools/api/requests.h"
 #include "tools/cli/debug_handler.h"
 #include "tools/cli/node_state.h"
 #include "tools/cli/options/ignored_options.h"
@@ -73,6 +74,7 @@ class ReplayJob : public JobOf<ReplayCommand> {
     api::ReplayOutcome outcome;
     std::string timeline{};
     std::optional<programs::NodeStack> stack{};
+    Save page{};
   };
 
   Report execute() override;
@@ -87,6 +89,7 @@ class ReplayJob : public JobOf<ReplayCommand> {
            !command.debug.node.empty();
   }
   Replayed replay(const ToldRunOptions& printing);
+  Save page_of(const api::ReplayOutcome& outcome, RunOutputs& files) const;
   std::string summary_of(const api::ReplayOutcome& outcome) const;
   Report report_on(const Replayed& replayed);
   Blocks command_text(const Replayed& replayed, const std::string& again) const;
@@ -168,6 +171,18 @@ api::ReplayOptions ReplayJob::replay_options() const {
   return out;
 }
 
+// If another schedule disproves a fix, the page shows that one.
+Save ReplayJob::page_of(const api::ReplayOutcome& outcome, RunOutputs& files) const {
+  const std::optional<DecidingRun> trial = deciding_run(*this, outcome, command.scenario);
+  if (!trial || !trial->has_violation || outcome.run.violation() != nullptr)
+    return files.page_of(outcome.run, replay_command(outcome.run.scenario).text());
+  return files.page_of_failure(
+      [this, from = trial->source] {
+        return api::load_request(registry, from.path, from.request, from.inputs);
+      },
+      {}, command_last(trial->command));
+}
+
 ReplayJob::Replayed ReplayJob::replay(const ToldRunOptions& printing) {
   const Scenario& loaded = prepared_->scenario;
   api::ReplayOptions options = replay_options();
@@ -196,8 +211,7 @@ ReplayJob::Replayed ReplayJob::replay(const ToldRunOptions& printing) {
   if (out.outcome.run.result.verdict == Verdict::pass) out.stack.reset();
   output_errors.attempt([&] {
     out.timeline = events.finish(out.outcome.run, !out.outcome.lenient);
-    if (!printing.files.report.empty())
-      events.write_report(out.outcome.run, replay_command(loaded).text());
+    if (!printing.files.report.empty()) out.page = page_of(out.outcome, events.files());
   });
   return out;
 }
@@ -256,8 +270,8 @@ Report ReplayJob::report_on(const Replayed& replayed) {
                     : command.lenient   ? "--lenient"
                                         : "--strict"});
   const CommandLine again = replay_command(run.scenario, mode);
-  const std::optional<CommandLine> trial = trial_command(*this, outcome, command.scenario);
-  RunReport shown = report_of(registry, run, command_last(trial.value_or(again)),
+  const std::optional<DecidingRun> trial = deciding_run(*this, outcome, command.scenario);
+  RunReport shown = report_of(registry, run, command_last(trial ? trial->command : again),
                               run.cause && !command.scenario.request.unshrunk
                                   ? std::optional(suggest("run", command.scenario, run.scenario))
                                   : std::nullopt);
@@ -285,12 +299,13 @@ Report ReplayJob::report_on(const Replayed& replayed) {
   }
   document.is_of_replay = !command.expect_pass;
   // The typed command is all that would follow the verdict.
-  if (output.quiet && !trial) document.blocks = {};
+  if (output.quiet && !trial) document.blocks = std::move(document.blocks).only_in(Medium::file);
   const auto members = [&](JsonWriter& out) {
     write_members(out, shown);
     write_replay_members(out, replayed, changed_files);
   };
   Report out = report(document, members);
+  out.saves.push_back(replayed.page);
   if (output.json())
     out.errors = quiet_text({document.conclusion, {}, "", document.is_of_replay}, palette);
   if (run.divergence) out.errors += divergence_text(*run.divergence, run.names);
@@ -408,8 +423,9 @@ Report ReplayJob::replay_file() {
       parse_node("--state", state.node, loaded.nodes);  // before any file is replaced
       printing.output.quiet = true;
       printing.verbose = false;
-      replay(printing);
+      const Replayed replayed = replay(printing);
       output_errors.throw_first();
+      if (replayed.page) replayed.page(printer.completed(report_on(replayed)));
     }
     return state_report(*prepared_, wanted, output);
   }

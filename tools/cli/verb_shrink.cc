@@ -183,16 +183,16 @@ Report ShrinkJob::execute() {
   const std::optional<api::ShrinkAndSave> done = work();
   if (!done) return report_out_of_time();
   const ShrinkOutcome& outcome = done->outcome;
+  Report out = report(document_of(*done), [&](JsonWriter& json) { write(json, *done); });
   if (done->error) {
     output_errors.all.push_back(*done->error);
   } else if (page_ && outcome.recurs && !interrupted()) {
-    output_errors.attempt([&] {
-      write_failure_page(registry, *page_,
+    out.saves.emplace_back([this, outcome](const Document& whole) {
+      write_failure_page(whole, registry, *page_,
                          read_scenario(outcome.scenario, failing_.source, registry), outcome.steps,
                          suggested_command(registry, "replay", path_).text());
     });
   }
-  Report out = report(document_of(*done), [&](JsonWriter& json) { write(json, *done); });
   if (done->error && !outcome.recurs) out.document.reset();
   if (outcome.recurs || done->error) return out;
   const bool is_lost_run = outcome.violation.property == kNoHang ||

@@ -66,7 +66,7 @@ void write_run_page(TestRun& test, ResultsFolder& results) {
   } catch (const InputError& error) {
     results.append("plots.txt", "No plots: " + error.problems().front().text() + "\n");
   }
-  page.plots = report::plots_html(test.plots.finish("", "", run.result, run.conclusion), library);
+  page.plots = report::plots_html(test.plots.finish(run.result), library);
   results.append("timeline.html", report::run_page_html(page, run));
 }
 

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "sim/base/text.h"
+#include "tools/report/document_html.h"
 #include "tools/report/html_page.h"
 #include "tools/report/lanes.h"
 
@@ -192,7 +193,8 @@ std::string operations_view(const Judgement& judgement) {
     const Anomaly& first = judgement.anomalies.front();
     out += "<h1>" + html(first.name) + "</h1>\n" + paragraph("why say", first.explanation);
   } else {
-    out += "<h1>No violation was found</h1>\n";
+    out += judgement.answer == Answer::Holds ? "<h1>No violation was found</h1>\n"
+                                             : "<h1>The check is undecided</h1>\n";
   }
   const bool fails = judgement.answer == Answer::Violated;
   if (judgement.history.operations.empty()) return out;
@@ -216,36 +218,17 @@ constexpr const char* kWarning =
     R"(stroke-linejoin="round"/><path d="M8 6v3.6" stroke="currentColor" stroke-width="1.7" )"
     R"(stroke-linecap="round"/><circle cx="8" cy="11.7" r=".95" fill="currentColor"/></svg>)";
 
-// "Not linearizable", or of levels the weakest that is violated.
-std::string verdict_of(const Judgement& judgement) {
-  std::string words = judgement.verdict;
-  std::replace(words.begin(), words.end(), '_', ' ');
-  for (const auto& [level, answer] : judgement.levels) {
-    if (answer == Answer::Violated && words.empty()) words = "not " + level;
-  }
-  if (words.empty()) words = judgement.answer == Answer::Holds ? "every level holds" : "undecided";
-  words[0] =
-      static_cast<char>(words[0] >= 'a' && words[0] <= 'z' ? words[0] - 'a' + 'A' : words[0]);
-  return words;
-}
-
 }  // namespace
 
-std::string check_page(const Judgement& judgement) {
-  const char* kind = judgement.answer == Answer::Violated ? "bad"
-                     : judgement.answer == Answer::Holds  ? "good"
-                                                          : "unsure";
-  std::string body = "<div class=\"tag " + std::string(kind) + "\">" +
-                     (judgement.answer == Answer::Violated ? kWarning : "") +
-                     html(verdict_of(judgement)) + "</div>\n";
+std::string check_page(const Document& document, const Judgement& judgement) {
   const bool transactions = judgement.transactions.size() > 0;
-  body += transactions ? isolation_view(judgement) : operations_view(judgement);
-  body += "<p class=\"key\">" + std::to_string(judgement.operations) +
-          (transactions ? " transaction" : " operation") + (judgement.operations == 1 ? "" : "s") +
-          " checked as " + html(judgement.model) + "</p>\n";
-  const std::string& source =
-      transactions ? judgement.transactions.source : judgement.history.source;
-  return html_page(source, body);
+  return html_page(transactions ? judgement.transactions.source : judgement.history.source,
+                   fmt::format("<div class=\"tag {}\">{}{}: {}</div>\n", tone_of(document),
+                               document.status() == api::Status::failed ? kWarning : "",
+                               document.verdict(), html(document.conclusion.summary)) +
+                       warnings_html(document.warnings) +
+                       (transactions ? isolation_view(judgement) : operations_view(judgement)) +
+                       blocks_html(document.blocks));
 }
 
 }  // namespace ordain::report

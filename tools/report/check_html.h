@@ -4,12 +4,13 @@
 #include <string>
 
 #include "sim/check/verdict/check_judgement.h"
+#include "tools/report/document.h"
 
 namespace ordain::report {
 
 using check::verdict::Anomaly, check::verdict::Answer, check::verdict::Judgement;
 
-std::string check_page(const Judgement& judgement);
+std::string check_page(const Document& document, const Judgement& judgement);
 
 // Of transactions: the levels, the cycles with what each transaction did, and those around them.
 std::string isolation_view(const Judgement& judgement);

@@ -204,6 +204,8 @@ std::string View::run() {
   if (all.empty()) {
     out += judgement_.answer == Answer::Holds ? "<h1>No anomaly was found</h1>\n"
                                               : "<h1>The check is undecided</h1>\n";
+  } else if (judgement_.answer == Answer::Holds) {
+    out += "<h1>Only a stricter level is violated</h1>\n";
   } else if (all.front().cycles.size() == 1) {
     std::string names;
     for (const uint32_t t : all.front().transactions) names += name(t) + " → ";

@@ -41,6 +41,15 @@ h2{font-size:15px;line-height:22px;font-weight:600;margin:32px 0 8px}
 .why{font-size:15px;line-height:22px;color:var(--ink-2);margin-top:8px;max-width:96ch;
 text-wrap:pretty}
 .say{white-space:pre-line}
+.rows{margin-top:12px}.row{display:flex;gap:12px;padding:2px 0;max-width:130ch}
+.row i{flex:none;min-width:11ch;font-style:normal;color:var(--ink-2)}
+.row span{min-width:0;white-space:pre-wrap;overflow-wrap:anywhere}
+.warning{margin-top:8px;max-width:130ch;white-space:pre-line;overflow-wrap:anywhere}
+.warning b{color:var(--t3)}
+.table{overflow-x:auto;margin:12px 0}.table table{border-collapse:collapse}
+.table :is(th,td){padding:5px 0 5px 22px;text-align:right;border-bottom:1px solid var(--line)}
+.table td{white-space:pre}.table th{font-weight:600;vertical-align:bottom}
+.table :is(th,td):first-child{padding-left:0;text-align:left}
 .key{display:flex;flex-wrap:wrap;gap:6px 18px;font-size:12px;line-height:16px;color:var(--ink-2);
 margin-top:14px}
 .key span{display:inline-flex;align-items:center;gap:6px}

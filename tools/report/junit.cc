@@ -8,6 +8,7 @@
 #include "sim/check/conclusion/rules.h"
 #include "sim/run/engine_version.h"
 #include "sim/run/export/event_text.h"
+#include "sim/scenario/additions.h"
 #include "sim/scenario/faults/byzantine_properties.h"
 #include "sim/scenario/lone_command.h"
 
@@ -48,10 +49,16 @@ std::string attribute(const char* name, const std::string& value) {
 }
 
 // Of all groups, each once.
-std::vector<std::string> properties_of(const Scenario& scenario) {
+std::vector<std::string> properties_of(const Registry& registry, const Scenario& scenario) {
   std::vector<std::string> out;
   for (const ScenarioGroup& group : scenario.groups) {
-    for (const std::string& name : group.properties) {
+    std::vector<std::string> names = group.properties;
+    if (const Protocol* protocol = registry.find(group.protocol)) {
+      for (const PropertyEntry& entry : all_properties(*protocol, group.plan)) {
+        if (entry.applies && !entry.applies(group.plan)) std::erase(names, entry.name);
+      }
+    }
+    for (const std::string& name : names) {
       if (std::find(out.begin(), out.end(), name) == out.end()) out.push_back(name);
     }
   }
@@ -76,7 +83,7 @@ JunitCase failed_case(const VerdictReason& reason, const char* undecided_name) {
   if (reason.fingerprint != 0) details += ", fingerprint " + hex64(reason.fingerprint);
   if (!reason.again.empty()) details += "; reproduce: " + reason.again;
   const std::string what = is_undecided ? "undecided" : name + " violated";
-  return {name, what + " in " + count(reason.runs, "run"), details, ""};
+  return {name, what + " in " + count(reason.runs, "run"), details, "", reason.fingerprint};
 }
 
 std::string case_xml(const std::string& suite, const JunitCase& each) {
@@ -115,28 +122,32 @@ JunitSuite suite_of_single_runs(const std::vector<detail::SingleRun>& runs) {
 
 }  // namespace
 
-std::vector<JunitCase> property_cases(const Scenario& scenario, uint64_t runs,
+std::vector<JunitCase> property_cases(const Registry& registry, const Scenario& scenario,
+                                      uint64_t runs,
                                       const std::map<std::string, uint64_t>& probes) {
-  std::vector<std::string> names = properties_of(scenario);
+  std::vector<std::string> names = properties_of(registry, scenario);
   for (const auto& probe : probes) {  // a swarm's settings may allow more than the file's own
     if (std::count(names.begin(), names.end(), probe.first) == 0) names.push_back(probe.first);
   }
+  const std::vector<std::string> switched_off = switched_off_properties(scenario, registry);
   std::vector<JunitCase> out;
   for (const std::string& property : names) {
     const auto probe = probes.find(property);
     const bool missed = probe != probes.end() && probe->second == 0;
     out.push_back({property, "", "",
-                   runs == 0 ? "no runs"
-                   : missed  ? "coverage: not reached"
-                             : ""});
+                   is_listed(property, switched_off) ? "not checked once a server is Byzantine"
+                   : runs == 0                       ? "no runs"
+                   : missed                          ? "coverage: not reached"
+                                                     : ""});
   }
   return out;
 }
 
-JunitSuite junit_suite(const Scenario& scenario, const Conclusion& conclusion, uint64_t runs,
+JunitSuite junit_suite(const Registry& registry, const Scenario& scenario,
+                       const Conclusion& conclusion, uint64_t runs,
                        const std::map<std::string, uint64_t>& probes,
                        const std::function<std::string(uint64_t seed)>& command) {
-  std::vector<JunitCase> cases = property_cases(scenario, runs, probes);
+  std::vector<JunitCase> cases = property_cases(registry, scenario, runs, probes);
   std::map<std::string, uint64_t> failed_runs;  // by case
   for (VerdictReason reason : conclusion.reasons) {
     if (command && reason.again.empty()) reason.again = command(reason.seed);
@@ -159,37 +170,25 @@ JunitSuite junit_suite(const Scenario& scenario, const Conclusion& conclusion, u
   return {scenario.name, scenario.source, std::move(cases)};
 }
 
-void skip_switched_off_cases(JunitSuite& suite, const Scenario& scenario,
-                             const Registry& registry) {
-  const std::vector<std::string> names = switched_off_properties(scenario, registry);
-  for (JunitCase& each : suite.cases) {
-    if (is_listed(each.name, names)) each.skipped = "not checked once a server is Byzantine";
-  }
-}
-
 void add_unfinished_case(JunitSuite& suite, const std::vector<std::string>& seeds) {
   if (seeds.empty()) return;
   suite.cases.push_back(
       {"unfinished", "", "", "--time ended the runs of these seeds: " + join(seeds, ", ")});
 }
 
-std::string junit_xml(const std::vector<CampaignScenario>& scenarios,
-                      const CampaignOutcome& outcome) {
-  return junit_xml(scenarios, outcome, Registry());
-}
-
-std::string junit_xml(const std::vector<CampaignScenario>& scenarios,
-                      const CampaignOutcome& outcome, const Registry& registry) {
+std::vector<JunitSuite> campaign_suites(const Registry& registry,
+                                        const std::vector<CampaignScenario>& scenarios,
+                                        const CampaignOutcome& outcome) {
   std::vector<JunitSuite> suites;
   for (size_t i = 0; i < scenarios.size(); ++i) {
     const Scenario& scenario = scenarios[i].scenario;
     const std::string& path = scenarios[i].path;
     const ScenarioOutcome& one = outcome.scenarios[i];
-    suites.push_back(junit_suite(scenario,
+    suites.push_back(junit_suite(registry, scenario,
                                  with_seed_commands(conclude(one, outcome.interrupted), one),
                                  one.runs, one.probes));
     suites.back().file = path;
-    skip_switched_off_cases(suites.back(), scenario, registry);
+
     add_unfinished_case(suites.back(), one.unfinished_seeds);
     const auto is_reach = [](const auto& reason) { return reason.rule == VerdictRule::reach; };
     if (scenario.reach.empty() ||
@@ -200,7 +199,7 @@ std::string junit_xml(const std::vector<CampaignScenario>& scenarios,
     suites.back().cases.push_back({"reach", "", "", one.unreached.empty() ? "" : missed});
   }
   if (!outcome.single_runs.empty()) suites.push_back(suite_of_single_runs(outcome.single_runs));
-  return junit_xml("ordain fuzz", suites);
+  return suites;
 }
 
 std::string junit_xml(const std::string& name, const std::vector<JunitSuite>& suites) {
@@ -222,6 +221,10 @@ std::string junit_xml(const std::string& name, const std::vector<JunitSuite>& su
     xml += "    <properties><property" + attribute("name", "engine") +
            attribute("value", std::string(kEngineVersion)) + "/></properties>\n";
     for (const JunitCase& each : cases) xml += case_xml(suite.name, each);
+    if (!suite.output.empty())
+      xml += "    <system-out>" + escaped(suite.output) + "</system-out>\n";
+    if (!suite.errors.empty())
+      xml += "    <system-err>" + escaped(suite.errors) + "</system-err>\n";
     xml += "  </testsuite>\n";
   }
   return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites" + attribute("name", name) +

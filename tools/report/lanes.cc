@@ -40,9 +40,9 @@ std::string text(int x, int y, const std::string& words, const std::string& more
   return "<text" + is("x", x) + is("y", y) + more + ">" + html(words) + "</text>";
 }
 
-class Drawing {
+class LaneDrawing {
  public:
-  explicit Drawing(const Lanes& lanes) : lanes_(lanes), places_(lanes.boxes.size()) {
+  explicit LaneDrawing(const Lanes& lanes) : lanes_(lanes), places_(lanes.boxes.size()) {
     arrange();
     top_ = lanes.points.empty() ? 8 : kStripTop + kStrip + 14;
     height_ = top_ + kLane * static_cast<int>(rows_.size()) + 12;
@@ -89,7 +89,7 @@ class Drawing {
 };
 
 // What failed is on top, then what shows why: many lanes do not fit a small window.
-void Drawing::arrange() {
+void LaneDrawing::arrange() {
   std::map<int64_t, int> rank;
   for (const auto& [lane, name] : lanes_.names) rank[lane] = 0;
   for (const LaneBox& box : lanes_.boxes)
@@ -101,7 +101,7 @@ void Drawing::arrange() {
 
 // Each point as early as the order allows: once its operation, and those of all before it, have
 // been invoked.
-void Drawing::place_points(uint32_t until, size_t& next, int& x) {
+void LaneDrawing::place_points(uint32_t until, size_t& next, int& x) {
   for (; next < lanes_.points.size(); ++next) {
     const LanePoint& point = lanes_.points[next];
     if (lanes_.boxes[point.box].from > until) return;
@@ -113,7 +113,7 @@ void Drawing::place_points(uint32_t until, size_t& next, int& x) {
 }
 
 // One sweep over the events, each as near to the last as words and points allow.
-void Drawing::place() {
+void LaneDrawing::place() {
   struct Moment {
     uint32_t event;
     bool ends;
@@ -151,7 +151,7 @@ void Drawing::place() {
   }
 }
 
-std::string Drawing::names() const {
+std::string LaneDrawing::names() const {
   std::string out = "<div class=\"names\" style=\"padding-top:" + number(top_ + 8) + "px\">";
   std::vector<const std::string*> sorted(rows_.size());
   for (const auto& [lane, row] : rows_) sorted[static_cast<size_t>(row)] = &lanes_.names.at(lane);
@@ -160,7 +160,7 @@ std::string Drawing::names() const {
   return out + "</div>";
 }
 
-std::string Drawing::states() const {
+std::string LaneDrawing::states() const {
   if (lanes_.points.empty()) return "";
   std::string out;
   const auto segment = [&](int from, int to, const std::string& state, uint32_t colour) {
@@ -186,7 +186,7 @@ std::string Drawing::states() const {
   return out;
 }
 
-std::string Drawing::box(size_t b) const {
+std::string LaneDrawing::box(size_t b) const {
   const LaneBox& box = lanes_.boxes[b];
   const Place& at = places_[b];
   const int y = middle(row_of(b)) - kBox / 2, width = at.right - at.left;
@@ -218,7 +218,7 @@ std::string Drawing::box(size_t b) const {
 }
 
 // Behind the boxes, so that it crosses no words.
-std::string Drawing::order() const {
+std::string LaneDrawing::order() const {
   std::string path;
   for (const LanePoint& point : lanes_.points)
     path += (path.empty() ? "M" : "L") + number(places_[point.box].point) + " " +
@@ -227,7 +227,7 @@ std::string Drawing::order() const {
          is("stroke-width", "1.8") + is("opacity", ".8") + "/>\n";
 }
 
-std::string Drawing::points() const {
+std::string LaneDrawing::points() const {
   std::string out = "<g pointer-events=\"none\">";
   for (size_t i = 0; i < lanes_.points.size(); ++i) {
     const int x = places_[lanes_.points[i].box].point, y = middle(row_of(lanes_.points[i].box));
@@ -241,6 +241,6 @@ std::string Drawing::points() const {
 
 }  // namespace
 
-std::string draw(const Lanes& lanes) { return Drawing(lanes).run(); }
+std::string draw(const Lanes& lanes) { return LaneDrawing(lanes).run(); }
 
 }  // namespace ordain::report

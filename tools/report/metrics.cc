@@ -69,14 +69,16 @@ std::string Metric::text() const {
   if (scale == Scale::nanoseconds) return approximate_duration({value});
   if (scale == Scale::whole) return number();
   if (value >= 1'000'000) return std::to_string((value + 500) / 1000);
-  const int64_t tenths = (value + 50) / 100;
+
   return std::to_string(tenths / 10) + "." + std::to_string(tenths % 10);
 }
 
 Metric quotient(const char* key, const char* label, uint64_t dividend, uint64_t divisor) {
   Metric out{key, label, Metric::Scale::thousandths, 0, divisor > 0};
   if (out.known) {
-    out.value = std::llround(1000 * static_cast<double>(dividend) / static_cast<double>(divisor));
+    const double exact = static_cast<double>(dividend) / static_cast<double>(divisor);
+    out.value = std::llround(1000 * exact);
+    out.tenths = std::llround(10 * exact);
   }
   return out;
 }
@@ -130,9 +132,9 @@ std::string csv_row(std::vector<std::string> values, const api::Measurements& ru
   return csv_line(values);
 }
 
-Rows summary_table(const MeasuredRows& rows) {
+Cells summary_table(const MeasuredRows& rows) {
   const std::string_view shown = summary_keys(rows);
-  Rows out{rows.keys};
+  Cells out{rows.keys};
   out[0].emplace_back("passed");
   for (size_t i = 0; i < rows.runs.size(); ++i) {
     const api::Measurements& runs = *rows.runs[i];
@@ -148,9 +150,8 @@ Rows summary_table(const MeasuredRows& rows) {
   return out;
 }
 
-PlotPage metrics_page(const MeasuredRows& rows) {
-  PlotPage page;
-  page.table = summary_table(rows);
+Plots metrics_plots(const MeasuredRows& rows) {
+  Plots page;
   JsonWriter out(page.data);
   out.begin_object();
   out.field("keys", rows.keys);

@@ -17,7 +17,8 @@ struct Metric {
   const char* label = "";  // for people: "latency p50"
   Scale scale = Scale::whole;
   int64_t value = 0;
-  bool known = true;  // false for the latency of no operations
+  bool known = true;   // false for the latency of no operations
+  int64_t tenths = 0;  // of a quotient; rounding `value` again could give another digit
 
   std::string number() const;  // plain, in the unit of the key; empty if it is not known
   std::string text() const;    // rounded, with its unit; "-" if it is not known
@@ -31,7 +32,7 @@ std::vector<Metric> metrics_of(const api::Measurements& runs);
 // Measurements with the values that tell them apart: those of a sweep's keys, or a variant's name.
 struct MeasuredRows {
   std::vector<std::string> keys;
-  Rows values;  // for each row, one for each key
+  Cells values;  // for each row, one for each key
   std::vector<const api::Measurements*> runs;
 };
 
@@ -40,9 +41,9 @@ std::string csv_heading(std::vector<std::string> keys);
 std::string csv_row(std::vector<std::string> values, const api::Measurements& runs);
 
 // Returns the keys' values, the runs that passed, and at most five figures that suit the workload.
-Rows summary_table(const MeasuredRows& rows);
+Cells summary_table(const MeasuredRows& rows);
 
-// Returns a page with the table and plots of the figures against the values, without its heading.
-PlotPage metrics_page(const MeasuredRows& rows);
+// Returns the plots of the figures against the values.
+Plots metrics_plots(const MeasuredRows& rows);
 
 }  // namespace ordain::report

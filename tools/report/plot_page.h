@@ -6,28 +6,24 @@
 #include <string>
 #include <vector>
 
-namespace ordain::report {
+#include "tools/report/document.h"
 
-using Rows = std::vector<std::vector<std::string>>;  // the first row is the heading
+namespace ordain::report {
 
 // Returns the text of Chart.js: from $ORDAIN_CHART_JS, the package or the system. Throws
 // InputError if there is none, so call it before the work starts.
 std::string read_chart_library();
 
-struct PlotPage {
-  std::string title;
-  api::Status status{};
-  std::string summary;             // follows PASSED or FAILED
-  std::vector<std::string> notes;  // a paragraph each
-  Rows table;
-  std::string data;  // the JSON object that plots.js draws
+struct Plots {
+  std::string data{};  // the JSON object that plots.js draws
+  std::string caption{};
+  Cells table{};
 };
 
-std::string tone_of(api::Status status);  // the CSS class of its colour
-
 // Returns only the table and the plots, as a part of another page. Without a library, the table.
-std::string plots_html(const PlotPage& page, const std::string& chart_library);
-std::string plot_page_html(const PlotPage& page, const std::string& chart_library);
+std::string plots_html(const Plots& plots, const std::string& chart_library);
+std::string plot_page_html(const std::string& title, const Document& document, const Plots& plots,
+                           const std::string& chart_library);
 
 // plots.js and the licence of Chart.js. tools/cmake/embedded.cmake defines them.
 const char* plots_script();

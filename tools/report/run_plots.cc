@@ -83,7 +83,7 @@ void RunPlots::count_message(const TraceEvent& event) {
   ++messages_[event.time.ns / tick_ * 2 + (event.kind == EventKind::drop ? 1 : 0)];
 }
 
-Rows RunPlots::table() const {
+Cells RunPlots::table() const {
   std::vector<OperationTally> tallies(functions_.size() + 1);
   for (const Operation& operation : operations_) {
     const size_t outcome = outcome_index(operation.outcome);
@@ -92,7 +92,7 @@ Rows RunPlots::table() const {
       if (outcome < 2) tally->latencies.push_back(operation.latency);
     }
   }
-  Rows out{{"operation", "ok", "failed", "indeterminate", "latency p50", "p90", "p99", "max"}};
+  Cells out{{"operation", "ok", "failed", "indeterminate", "latency p50", "p90", "p99", "max"}};
   for (size_t i = 0; i < tallies.size(); ++i) {
     std::vector<std::string> row{i < functions_.size() ? functions_[i] : "all"};
     for (const uint64_t n : tallies[i].outcomes) row.push_back(std::to_string(n));
@@ -187,8 +187,7 @@ void RunPlots::write_intervals(JsonWriter& out, int64_t end) const {
   out.end_array();
 }
 
-PlotPage RunPlots::finish(const std::string& title, const std::string& about,
-                          const RunResult& result, const Conclusion& conclusion) {
+Plots RunPlots::finish(const RunResult& result) {
   const int64_t end = std::max<int64_t>(result.virtual_time.ns, 1);
   for (Operation& operation : operations_) {
     if (operation.outcome != OpPhase::invoke) continue;
@@ -197,22 +196,13 @@ PlotPage RunPlots::finish(const std::string& title, const std::string& about,
   std::sort(operations_.begin(), operations_.end(),
             [](const Operation& a, const Operation& b) { return a.latency < b.latency; });
 
-  PlotPage page{title,
-                conclusion.status(),
-                title + ", " + about + conclusion.uncounted_reasons(),
-                {},
-                table(),
-                ""};
-  if (operations_.empty()) page.table.clear();
-  if (!result.undecided.empty()) page.notes.push_back("Undecided: " + result.undecided);
+  Plots page{.table = table()};
   JsonWriter out(page.data);
   out.begin_object();
   out.field("end", end);
   out.key("violations");
   out.begin_array();
   for (const Violation& violation : result.violations) {
-    page.notes.push_back("At " + format_seconds(violation.time.ns) + ", " +
-                         violation_sentence(violation));
     out.begin_object();
     out.field("time", violation.time);
     out.field("property", violation.property);
@@ -226,10 +216,10 @@ PlotPage RunPlots::finish(const std::string& title, const std::string& about,
 
   const Metric cost =
       quotient("", "", result.messages.sent, result.operations.ok + result.operations.failed);
-  page.notes.push_back("In " + approximate_duration({end}) + ": " +
-                       count(operations_.size(), "operation") + ", " +
-                       count(result.messages.sent, "message") +
-                       (cost.known ? ", " + cost.text() + " messages per operation." : "."));
+  page.caption =
+      fmt::format("In {}: {}, {}{}.", approximate_duration({end}),
+                  count(operations_.size(), "operation"), count(result.messages.sent, "message"),
+                  cost.known ? ", " + cost.text() + " messages per operation" : "");
   return page;
 }
 

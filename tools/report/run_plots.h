@@ -18,10 +18,8 @@ class RunPlots {
   // message.
   void take(const TraceEvent& event, const Names& names);
 
-  // Returns the page, whose size does not depend on the run's length. `about` describes the run in
-  // a few words: "raft, seed 7". Call it once.
-  PlotPage finish(const std::string& title, const std::string& about, const RunResult& result,
-                  const Conclusion& conclusion);
+  // Call it once. The size of its result does not depend on the run's length.
+  Plots finish(const RunResult& result);
 
  private:
   struct Operation {
@@ -33,7 +31,7 @@ class RunPlots {
 
   void take_operation(const TraceEvent& event);
   void count_message(const TraceEvent& event);
-  Rows table() const;
+  Cells table() const;
   std::vector<uint64_t> thinned(int64_t end) const;
   void write_latencies(JsonWriter& out, int64_t end) const;
   void write_intervals(JsonWriter& out, int64_t end) const;

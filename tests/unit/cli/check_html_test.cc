@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "sim/check/import/format.h"
+#include "tools/cli/reports/check_report.h"
 
 namespace ordain::report {
 namespace {
@@ -13,7 +14,8 @@ std::string page_of(const std::string& edn) {
   request.path = "h.edn";
   request.text = edn;
   request.format = check::Format::Edn;
-  return check_page(judge(request));
+  const Judgement judgement = judge(request);
+  return check_page(cli::check_document(request, judgement, {}), judgement);
 }
 
 bool has(const std::string& page, const std::string& part) {
@@ -38,7 +40,7 @@ size_t count_of(const std::string& page, const std::string& part) {
 TEST(CheckHtml, ShowsTheReadThatFitsNowhereAndWhatProvesIt) {
   const std::string page =
       page_of(done(0, "write", "1") + done(0, "write", "2") + done(1, "read", "1"));
-  EXPECT_TRUE(has(page, "Not linearizable"));
+  EXPECT_TRUE(has(page, "FAILED: not linearizable"));
   EXPECT_TRUE(has(page, "<h1>client 1 read 1 after the write of 2 had completed</h1>"));
   EXPECT_EQ(count_of(page, "class=\"box fails\""), 1u);
   EXPECT_EQ(count_of(page, "class=\"box\""), 2u);

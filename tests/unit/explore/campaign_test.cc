@@ -304,12 +304,13 @@ TEST(Junit, NamesTheReproAndSkipsWhatNoRunCouldJudge) {
   Report report;
   report.violated("never_acts", "n1 acted", 3, Time{}, kNoNode);
   one.failures.push_back({report.violations()[0], {}, 2, false, "ordain replay out/x.json"});
-  const std::string xml = junit_xml({scenario}, outcome);
+  const std::string xml = junit_xml("fuzz", campaign_suites(Registry(), {scenario}, outcome));
   EXPECT_NE(xml.find("; reproduce: ordain replay out/x.json</failure>"), std::string::npos) << xml;
   EXPECT_NE(xml.find("<skipped message=\"coverage: not reached\"/>"), std::string::npos) << xml;
   EXPECT_NE(xml.find("skipped=\"1\""), std::string::npos) << xml;
   one.probes["acted"] = 3;
-  EXPECT_EQ(junit_xml({scenario}, outcome).find("<skipped"), std::string::npos);
+  EXPECT_EQ(junit_xml("fuzz", campaign_suites(Registry(), {scenario}, outcome)).find("<skipped"),
+            std::string::npos);
 }
 
 TEST(Campaign, TranslatesTheNamesInOlderRecords) {
@@ -353,7 +354,7 @@ TEST(Junit, EscapesWhatXmlWouldRead) {
   Report report;
   report.violated("never_acts", "n1 \"said\" <x> & \x01 left", 3, Time{}, kNoNode);
   outcome.scenarios[0].failures.push_back({report.violations()[0], {}, 2, false, ""});
-  const std::string xml = junit_xml({scenario}, outcome);
+  const std::string xml = junit_xml("fuzz", campaign_suites(Registry(), {scenario}, outcome));
   EXPECT_NE(xml.find("n1 &quot;said&quot; &lt;x&gt; &amp;   left"), std::string::npos) << xml;
   EXPECT_NE(xml.find("a&lt;b&gt;.json"), std::string::npos);
   EXPECT_NE(xml.find("failures=\"1\""), std::string::npos);

@@ -62,9 +62,10 @@ Document check_document(const CheckRequest& request, const Judgement& judgement,
     out += Drawing{message_lines(stdout, "  ", anomaly.explanation)};
   }
   if (!judgement.anomalies.empty()) out += Gap{};
-  out += command_row("history", request.path) + row("checked", checked);
+  out += command_row("history", request.path).only_in(Medium::terminal) + row("checked", checked);
   for (const std::string& note : judgement.history.notes)
-    out += Drawing{message_lines(stdout, "note: ", note)} + row("note", note).only_in(Medium::file);
+    out += Blocks(Drawing{message_lines(stdout, "note: ", note)}).only_in(Medium::terminal) +
+           row("note", note).only_in(Medium::file);
   return {concluded(api::status_of(judgement.answer), verdict), out,
           fmt::format("{}: {}: {}", request.path, checked, verdict)};
 }

@@ -74,15 +74,22 @@ Blocks debug_row(const CommandLine& replay, const NumberedSteps& steps) {
 }
 
 Blocks page_row(const std::string& path) {
-  return path.empty() ? row("next", "add --report FILE.html for a page with diagrams and states")
-                      : command_row("report", path);
+  return (path.empty() ? row("next", "add --report FILE.html for a page with diagrams and states")
+                       : command_row("report", path))
+      .only_in(Medium::terminal);
 }
 
-void write_failure_page(const Registry& registry, OutputFile& file, const Scenario& failing,
-                        const NumberedSteps& steps, const std::string& command,
-                        const std::string& plots) {
-  save_text(file, report::page_of_run(registry, api::prepare(registry, failing), steps, command,
-                                      {interrupted}, plots));
+Blocks failure_section(const api::SavedFailure& saved) {
+  const std::string page = report::page_of_failure(saved);
+  return Section{report::headline_of(saved.failure.violation, saved.steps),
+                 report::is_result_page(page) ? page : ""};
+}
+
+void write_failure_page(const Document& document, const Registry& registry, OutputFile& file,
+                        const Scenario& failing, const NumberedSteps& steps,
+                        const std::string& command, const std::string& plots) {
+  save_text(file, report::page_of_run(document, registry, api::prepare(registry, failing), steps,
+                                      command, {interrupted}, plots));
 }
 
 Blocks violation_rows(const RunReport& report) {

@@ -36,10 +36,12 @@ Blocks debug_row(const CommandLine& replay, const NumberedSteps& steps);
 
 // Returns a row with the path of the page, or else with the option that writes one.
 Blocks page_row(const std::string& path);
+// Begins the failure's card in an index, with a link to its page.
+Blocks failure_section(const api::SavedFailure& saved);
 // Runs the scenario's own seed again for its page. `plots` is HTML for the same run.
-void write_failure_page(const Registry& registry, OutputFile& file, const Scenario& failing,
-                        const NumberedSteps& steps, const std::string& command,
-                        const std::string& plots = "");
+void write_failure_page(const Document& document, const Registry& registry, OutputFile& file,
+                        const Scenario& failing, const NumberedSteps& steps,
+                        const std::string& command, const std::string& plots = "");
 
 // Returns the rows of a single run that say what it has violated.
 Blocks violation_rows(const RunReport& report);

@@ -10,38 +10,53 @@ SummaryFiles::SummaryFiles(const std::string& page, const std::string& junit) {
   if (!junit.empty()) junit_.emplace("--junit", junit);
 }
 
-void SummaryFiles::add_page(Report& to, const std::function<report::PlotPage()>& page) {
+void SummaryFiles::add_page(Report& to, const std::string& title,
+                            const report::MeasuredRows& rows) {
   if (!page_) return;
-  to.add_file(page_, [this, made = page()](const Document&) {
-    return report::plot_page_html(made, chart_library_);
+  to.add_file(page_, [this, title, plots = report::metrics_plots(rows)](const Document& whole) {
+    return report::plot_page_html(title, whole, plots, chart_library_);
+  });
+}
+
+void SummaryFiles::add_junit(Report& to, const std::string& command,
+                             const std::function<std::vector<JunitSuite>()>& suites) {
+  if (!junit_) return;
+  to.add_file(junit_, [command, all = suites()](const Document& whole) {
+    return junit_of(whole, command, all);
   });
 }
 
 void SummaryFiles::add_junit(Report& to, const RunReport& run) {
-  add_junit(to, [&] {
-    return std::vector{checked_suite(run.registry, run.scenario, run.conclusion, 1,
-                                     run.result.probes, [&](uint64_t) { return run.replay; })};
+  add_junit(to, "ordain run", [&] {
+    return std::vector{junit_suite(run.registry, run.scenario, run.conclusion, 1, run.result.probes,
+                                   [&](uint64_t) { return run.replay; })};
   });
 }
 
-report::PlotPage summary_page(const std::string& title, api::Status status,
-                              const std::string& summary, const std::vector<std::string>& notes,
-                              const report::MeasuredRows& rows) {
-  report::PlotPage page = report::metrics_page(rows);
-  page.title = title;
-  page.status = status;
-  page.summary = summary;
-  page.notes = notes;
-  return page;
-}
-
-JunitSuite checked_suite(const Registry& registry, const Scenario& scenario,
-                         const Conclusion& conclusion, uint64_t runs,
-                         const std::map<std::string, uint64_t>& probes,
-                         const std::function<std::string(uint64_t)>& command) {
-  JunitSuite out = junit_suite(scenario, conclusion, runs, probes, command);
-  skip_switched_off_cases(out, scenario, registry);
-  return out;
+std::string junit_of(const Document& document, const std::string& name,
+                     std::vector<JunitSuite> suites) {
+  std::map<uint64_t, Blocks> steps;  // by fingerprint
+  for (const report::Block& block : document.blocks) {
+    if (const auto* list = std::get_if<StepList>(&block.content))
+      steps.try_emplace(list->steps.violation.fingerprint, *list);
+  }
+  bool has_failure = false;
+  for (JunitSuite& suite : suites) {
+    for (JunitCase& each : suite.cases) {
+      has_failure |= !each.failure.empty();
+      if (steps.contains(each.fingerprint))
+        each.details += "\n\n" + text_of(steps[each.fingerprint], {});
+    }
+  }
+  if (suites.empty()) suites.push_back({name, "", {}});
+  JunitSuite& first = suites.front();
+  const Conclusion& conclusion = document.conclusion;
+  if (!has_failure && !conclusion.passed())
+    first.cases.push_back(
+        {"verdict", fmt::format("{}: {}", document.verdict(), conclusion.summary), "", ""});
+  first.output = text_of(document, {}, Medium::file);
+  for (const std::string& warning : document.warnings) first.errors += "warning: " + warning + "\n";
+  return junit_xml(name, suites);
 }
 
 void stream_csv(Printer& printer, const report::MeasuredRows& rows) {

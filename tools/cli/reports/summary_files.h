@@ -19,13 +19,9 @@ class SummaryFiles {
   SummaryFiles(const std::string& page, const std::string& junit);
 
   // Each adds its file to the report, if that file was asked for.
-  void add_page(Report& to, const std::function<report::PlotPage()>& page);
-  void add_xml(Report& to, const std::function<std::string()>& junit) {
-    if (junit_) to.add_file(junit_, [text = junit()](const Document&) { return text; });
-  }
-  void add_junit(Report& to, const std::function<std::vector<JunitSuite>()>& suites) {
-    add_xml(to, [&] { return junit_xml("ordain run", suites()); });
-  }
+  void add_page(Report& to, const std::string& title, const report::MeasuredRows& rows);
+  void add_junit(Report& to, const std::string& command,
+                 const std::function<std::vector<JunitSuite>()>& suites);
   void add_junit(Report& to, const RunReport& run);
 
  private:
@@ -33,14 +29,10 @@ class SummaryFiles {
   std::optional<OutputFile> page_, junit_;
 };
 
-report::PlotPage summary_page(const std::string& title, api::Status status,
-                              const std::string& summary, const std::vector<std::string>& notes,
-                              const report::MeasuredRows& rows);
-// Marks the properties that a Byzantine server switches off as skipped.
-JunitSuite checked_suite(const Registry& registry, const Scenario& scenario,
-                         const Conclusion& conclusion, uint64_t runs,
-                         const std::map<std::string, uint64_t>& probes,
-                         const std::function<std::string(uint64_t)>& command);
+// Returns JUnit XML that has the document's text and warnings, and each failure's steps. It has a
+// failure exactly if the document has not passed.
+std::string junit_of(const Document& document, const std::string& name,
+                     std::vector<JunitSuite> suites);
 void stream_csv(Printer& printer, const report::MeasuredRows& rows);
 
 }  // namespace ordain::cli

@@ -7,7 +7,6 @@
 #include "tools/cli/paragraph.h"
 #include "tools/cli/reports/json_report.h"
 #include "tools/programs/grader/feedback/failure_groups.h"
-#include "tools/report/junit.h"
 
 namespace ordain::cli {
 namespace {
@@ -217,7 +216,7 @@ void write_marks(JsonWriter& out, const grader::Lab& lab, const Marks& marks) {
   out.end_array();
 }
 
-std::string marks_junit(const grader::Lab& lab, const Marks& marks) {
+std::vector<JunitSuite> marks_suites(const grader::Lab& lab, const Marks& marks) {
   std::vector<JunitSuite> suites;
   for (const auto& [name, part] : marks_by_part(marks)) {
     JunitSuite suite{name.empty() ? lab.name : name, "lab.json", {}};
@@ -232,7 +231,7 @@ std::string marks_junit(const grader::Lab& lab, const Marks& marks) {
     }
     suites.push_back(std::move(suite));
   }
-  return junit_xml(lab.name, suites);
+  return suites;
 }
 
 // The output at the top is visible at once, so it must not give away the scores of hidden tests.

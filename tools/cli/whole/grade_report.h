@@ -5,6 +5,7 @@
 
 #include "tools/cli/document_text.h"
 #include "tools/programs/grader/class/class_table.h"
+#include "tools/report/junit.h"
 
 namespace ordain::cli {
 
@@ -14,7 +15,7 @@ Document marks_document(const grader::Lab& lab, const grader::Marks& marks, cons
 // Returns "" if no run will be shrunk.
 std::string shrinking_note(const grader::Marks& marks, const Palette& palette);
 void write_marks(JsonWriter& out, const grader::Lab& lab, const grader::Marks& marks);
-std::string marks_junit(const grader::Lab& lab, const grader::Marks& marks);
+std::vector<JunitSuite> marks_suites(const grader::Lab& lab, const grader::Marks& marks);
 // Gradescope has no status for an ungraded test. Such a test gets no score, and the output at the
 // top says that the total is incomplete.
 std::string marks_gradescope(const grader::Marks& marks);

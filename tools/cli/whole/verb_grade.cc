@@ -8,6 +8,7 @@
 #include "tools/cli/options/program_options.h"
 #include "tools/cli/options/shared_options.h"
 #include "tools/cli/progress.h"
+#include "tools/cli/reports/summary_files.h"
 #include "tools/cli/whole/entry.h"
 #include "tools/cli/whole/grade_report.h"
 #include "tools/process/interrupt.h"
@@ -142,13 +143,13 @@ Report grade(const Job& job, GradeCommand& arguments) {
   };
   const grader::Marks marks = grader::grade(builtin_registry(), lab, options);
   display.finish();
-  const int status = interrupted() ? kInterruptedStatus : static_cast<int>(marks.status());
-  if (output.format == "junit") return {status, marks_junit(lab, marks)};
-  if (output.format == "gradescope") return {status, marks_gradescope(marks)};
-  Document document = marks_document(lab, marks, job.palette);
+  Document document = marks_document(lab, marks, output.format == "text" ? job.palette : Palette());
   if (interrupted())
     document.conclusion.add({VerdictRule::completion, document.conclusion.summary});
-  return job.report(document, [&](JsonWriter& out) { write_marks(out, lab, marks); });
+  const Report out = job.report(document, [&](JsonWriter& json) { write_marks(json, lab, marks); });
+  if (output.format == "junit")
+    return {out.status, junit_of(job.printer.completed(out), lab.name, marks_suites(lab, marks))};
+  return output.format == "gradescope" ? Report{out.status, marks_gradescope(marks)} : out;
 }
 
 }  // namespace

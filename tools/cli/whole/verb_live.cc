@@ -184,7 +184,7 @@ Report LiveJob::execute() {
   catch_interrupts();  // nothing is left to clean up, so a second Ctrl-C may end the program
   const RunResult& result = real.run;
   watching.finish(result.virtual_time);
-  output_errors.attempt([&] { written.write(loaded, result, names); });
+  output_errors.attempt([&] { written.write_data(loaded, result, names); });
 
   CommandLine again = suggest("live", repeatable_, loaded, {{"--seed", std::to_string(seed_)}});
   for (const std::string& fault : faults.settings()) again = again.with("--set", fault);
@@ -199,7 +199,9 @@ Report LiveJob::execute() {
     shown.prediction = &prediction.emplace(faults.scenario(), seed_, *reality, output.quiet);
   }
   if (interrupted()) shown.conclusion.add(api::interruption());
-  return make_report(shown, output, wall_ms);
+  Report out = make_report(shown, output, wall_ms);
+  out.saves.push_back(written.page_of_plots(loaded, result));
+  return out;
 }
 
 LiveJob::LiveJob(LiveCommand& parsed, Printer& to) : JobOf(parsed, to) {

@@ -10,6 +10,7 @@
 #include "tools/api/run_steps.h"
 #include "tools/files/own_files.h"
 #include "tools/files/warnings.h"
+#include "tools/report/document_html.h"
 #include "tools/report/pages/protocol_summary.h"
 #include "tools/report/pages/state_samples.h"
 #include "tools/report/plot_page.h"
@@ -50,6 +51,17 @@ void add_scenario(const Registry& registry, const Scenario& scenario, RunPage& p
   page.settings = changed_settings(registry, scenario);
   if (registry.find(scenario.protocol)->runs_programs) return;
   if (!page.command.empty()) page.explorer_command = page.command + " --html explorer.html";
+}
+
+// The run alone does not give the verdict: a violation may be expected, or may disprove a fix.
+void add_document(const Document& document, RunPage& page) {
+  const std::string& summary = document.conclusion.summary;
+  page.verdict = document.verdict();
+  page.tone = tone_of(document);
+  if (page.labels.empty() || !page.labels.front().starts_with(summary))
+    page.labels.insert(page.labels.begin(), summary);
+  page.warnings = document.warnings;
+  page.rows = blocks_html(document.blocks);
 }
 
 RunPage describe_saved_run(const Registry& registry, const api::SavedFailure& saved,
@@ -191,16 +203,14 @@ void add_variables(const Registry& registry, const api::RunOutcome& run,
   if (shows_variables(prepared)) add_state_samples(prepared, run, control, page);
 }
 
-std::string page_of_run(const Registry& registry, const PreparedRun& prepared, NumberedSteps steps,
+std::string page_of_run(const Document& document, const Registry& registry,
+                        const PreparedRun& prepared, NumberedSteps steps,
                         const std::string& command, const api::Control& control,
                         std::string plots) {
   return repeat_for_page(registry, prepared, 0, steps, control, [&](const api::RunOutcome& run) {
     if (steps.empty()) steps = run.steps;
     RunPage page = describe_run(run, std::move(steps));
-    if (page.violation) {  // a repro expects its violation, and so has the status of a pass
-      page.verdict = "FAILED";
-      page.tone = "bad";
-    }
+    add_document(document, page);
     page.command = command;
     page.plots = std::move(plots);
     page.seed =

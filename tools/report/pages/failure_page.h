@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/report/document.h"
 #include "tools/report/pages/run_page.h"
 
 namespace ordain::report {
@@ -26,9 +27,10 @@ RunPage describe_run(const api::RunOutcome& run, NumberedSteps steps);
 void add_variables(const Registry& registry, const api::RunOutcome& run,
                    const api::Control& control, RunPage& page);
 
-// Repeats the run, and returns a page that links no other file. It finds the steps if
-// `steps` is empty. `command` replays the run. Throws Interrupted.
-std::string page_of_run(const Registry& registry, const PreparedRun& prepared, NumberedSteps steps,
+// Repeats the run, and returns a page with the document's verdict that links no other file. It
+// finds the steps if `steps` is empty. `command` replays the run. Throws Interrupted.
+std::string page_of_run(const Document& document, const Registry& registry,
+                        const PreparedRun& prepared, NumberedSteps steps,
                         const std::string& command, const api::Control& control,
                         std::string plots = "");
 

@@ -13,6 +13,7 @@
 #include "sim/scenario/json_reader.h"
 #include "tools/files/folder_lock.h"
 #include "tools/files/read_file.h"
+#include "tools/report/document_html.h"
 #include "tools/report/html_page.h"
 #include "tools/report/junit.h"
 #include "tools/report/pages/failure_page.h"
@@ -23,19 +24,9 @@ namespace {
 
 using NamedCounts = std::map<std::string, uint64_t>;
 
-constexpr size_t kIndexStepBytes = 40'000, kLongestIndexReason = 1000;
+constexpr size_t kLongestIndexReason = 1000;
 
-std::string index_heading(const Conclusion& conclusion, const std::string& folder) {
-  const api::Status status = conclusion.status();
-  std::string out =
-      element("h1", element("span class=" + tone_of(status), html(api::name_of(status))) + ": " +
-                        html(shortened(conclusion.summary, kLongestIndexReason))) +
-      "\n";
-  for (const VerdictReason& reason : conclusion.reasons) {
-    const bool has_card = !reason.property.empty() && reason.runs > 0;
-    if (has_card || conclusion.summary.find(reason.text) != std::string::npos) continue;
-    out += element("p class=why", html(shortened(reason.text, kLongestIndexReason))) + "\n";
-  }
+std::string test_file_links(const std::string& folder) {
   std::vector<PageLink> links{{"Timeline and log of one whole run", "timeline.html"},
                               {"Message diagram", "messages.svg"},
                               {"History", "history.edn"}};
@@ -43,38 +34,7 @@ std::string index_heading(const Conclusion& conclusion, const std::string& folde
     std::error_code ignored;
     return !std::filesystem::exists(folder + "/" + link.path, ignored);
   });
-  return out + (is_result_page(folder + "/timeline.html") ? links_html(links) : "");
-}
-
-std::string failure_card(const api::SavedFailure& saved, const Scenario& scenario, uint64_t runs,
-                         const std::string& folder) {
-  const DistinctFailure& failure = saved.failure;
-  const bool is_bad = !failure.expected && !failure.is_undecided();
-  const std::string labels =
-      element(is_bad ? "b class=bad" : "b",
-              html(failure.is_undecided() ? "undecided" : failure.violation.property)) +
-      " " +
-      element("span", "in " + std::to_string(failure.count) + " of " + count(runs, "run") + " of " +
-                          html(scenario.name)) +
-      " " + element("span", failure.expected ? "expected" : "") + " " +
-      (saved.steps.needs ? element("span", "needs " + html(saved.steps.needs->text())) + " " : "") +
-      element("span", "fingerprint " + hex64(failure.violation.fingerprint));
-  const std::string headline = headline_of(failure.violation, saved.steps),
-                    page = page_of_failure(saved);
-  std::error_code ignored;
-  std::string out =
-      element("p class=labels", labels) +
-      element("h2", is_result_page(page)
-                        ? link_html({headline, std::filesystem::proximate(page, folder, ignored)})
-                        : html(headline)) +
-      element("p class=note", html(saved.trouble)) + command_html("Replay", failure.again) +
-      command_html("From seed", failure.seed_command);
-  if (!saved.steps.empty()) {
-    out += element("details",
-                   element("summary", "Counterexample, " + html(saved.steps.length())) +
-                       element("ol class=moments", steps_html(saved.steps, kIndexStepBytes)));
-  }
-  return element("section class=\"card failure\"", out) + "\n";
+  return is_result_page(folder + "/timeline.html") ? links_html(links) : "";
 }
 
 // Lists the repros with a page that other campaigns have left in the folder.
@@ -122,18 +82,17 @@ std::string index_card(const std::string& title, const std::string& rows) {
   return element("section class=card", element("h2", title) + element("table class=counts", rows));
 }
 
-std::string counted_rows(const NamedCounts& counts, const char* unit) {
+std::string counted_rows(const NamedCounts& counts) {
   std::string out;
   for (const auto& [name, times] : counts) {
-    if (times > 0) out += index_row(name, count(times, unit));
+    if (times > 0) out += index_row(name, count(times, "run"));
   }
   return out;
 }
 
 // Names the fault rules by their kind. Rules of one kind may fire in the same runs, so their counts
 // do not add up. `missed` gets the rows of the faults that had no effect.
-std::string fault_rows(const Scenario& scenario, const Evidence& evidence,
-                       const NamedCounts& faults, const char* unit, std::string& missed) {
+std::string fault_rows(const Scenario& scenario, const Evidence& evidence, std::string& missed) {
   std::map<std::string, std::string> kinds;  // by label
   for (const bool of_swarm : {false, true}) {
     const std::vector<FaultRule>& rules = of_swarm ? scenario.swarm.rules : scenario.faults;
@@ -145,7 +104,7 @@ std::string fault_rows(const Scenario& scenario, const Evidence& evidence,
   for (const std::string& label : evidence.faults_without_effect())
     ++idle[kinds.contains(label) ? kinds[label] : label];
   NamedCounts most, rules_of_kind;
-  for (const auto& [label, times] : faults) {
+  for (const auto& [label, times] : listed_faults(evidence.faults, evidence.damage)) {
     if (times == 0) continue;
     const std::string kind = kinds.contains(label) ? kinds[label] : label;
     most[kind] = std::max(most[kind], times);
@@ -158,14 +117,13 @@ std::string fault_rows(const Scenario& scenario, const Evidence& evidence,
   }
   std::string out;
   for (const auto& [kind, times] : most) {
-    out += index_row(kind, (rules_of_kind[kind] > 1 ? "at least " : "") + count(times, unit));
+    out += index_row(kind, (rules_of_kind[kind] > 1 ? "at least " : "") + count(times, "run"));
   }
   return out;
 }
 
-// `unit` is the unit of the probes and the faults.
-std::string coverage_cards(const Scenario& scenario, const ScenarioOutcome& outcome,
-                           const NamedCounts& faults, const char* unit, const TestScope& scope) {
+std::string coverage_cards(const Registry& registry, const Scenario& scenario,
+                           const ScenarioOutcome& outcome) {
   const Evidence& evidence = outcome.evidence;
   NamedCounts violated;
   for (const DistinctFailure& failure : outcome.failures) {
@@ -175,7 +133,7 @@ std::string coverage_cards(const Scenario& scenario, const ScenarioOutcome& outc
   for (const auto& [name, runs] : violated) {
     properties += index_row(name, "violated in " + count(runs, "run"), "bad");
   }
-  for (const JunitCase& each : property_cases(scenario, outcome.runs, outcome.probes)) {
+  for (const JunitCase& each : property_cases(registry, scenario, outcome.runs, outcome.probes)) {
     if (violated.contains(each.name) || outcome.probes.contains(each.name)) continue;
     properties += index_row(each.name, each.skipped.empty() ? "no violation found" : each.skipped);
   }
@@ -185,78 +143,37 @@ std::string coverage_cards(const Scenario& scenario, const ScenarioOutcome& outc
   for (const std::string& name : evidence.operations_without_success()) {
     missed += index_row(name, "never succeeded");
   }
-  const std::string injected = fault_rows(scenario, evidence, faults, unit, missed);
+  const std::string injected = fault_rows(scenario, evidence, missed);
   for (const std::string& name : never_counted(outcome.probes)) missed += index_row(name, "probe");
-  for (const std::string& name : scope.untried)
-    missed += index_row("--faults " + name, "not tried");
-  std::string totals = count(outcome.runs, "run") + " and " + count(outcome.events, "event") + ".";
-  if (evidence.invoked > 0) {
-    totals += " " + std::to_string(evidence.ok) + " of " + count(evidence.invoked, "operation") +
-              " succeeded.";
-  }
-  if (injected.empty()) totals += " No fault took effect.";
-  if (!scope.software.empty()) totals += " Programs: " + html(scope.software);
-  return element("h2", html(scenario.name)) + element("p class=why", totals) +
+  return element("h2", html(scenario.name)) +
          element("div class=\"cards coverage\"",
                  index_card("Properties", properties) + index_card("Faults injected", injected) +
                      index_card("Never reached", missed) +
-                     index_card("Probes reached", counted_rows(outcome.probes, unit)));
+                     index_card("Probes reached", counted_rows(outcome.probes)));
 }
 
 }  // namespace
 
-std::string index_page(const api::FuzzOutcome& campaign, const std::string& folder,
-                       const TestScope& scope) {
+std::string index_page(const Document& document, const Registry& registry,
+                       const api::FuzzOutcome& campaign, const std::string& folder) {
   const std::vector<CampaignScenario>& scenarios = campaign.scenarios;
-  const std::vector<ScenarioOutcome>& outcomes = campaign.campaign.scenarios;
-  std::string body = index_heading(conclude(campaign.campaign), folder);
-  for (const bool expected : {false, true}) {
-    for (const api::SavedFailure& saved : campaign.failures) {
-      if (saved.failure.expected != expected ||
-          primary_failure(outcomes[saved.scenario], saved.failure) != nullptr)
-        continue;
-      body += failure_card(saved, scenarios[saved.scenario].scenario, outcomes[saved.scenario].runs,
-                           folder);
-    }
-  }
-  body += other_failures(campaign.failures, folder);
-  for (size_t i = 0; i < scenarios.size(); ++i) {
-    const Evidence& evidence = outcomes[i].evidence;
-    body += coverage_cards(scenarios[i].scenario, outcomes[i],
-                           listed_faults(evidence.faults, evidence.damage), "run", scope);
-  }
+  std::string body = heading_html(document) + test_file_links(folder) +
+                     blocks_html(document.blocks, folder) +
+                     other_failures(campaign.failures, folder);
+  for (size_t i = 0; i < scenarios.size(); ++i)
+    body += coverage_cards(registry, scenarios[i].scenario, campaign.campaign.scenarios[i]);
   return result_page(
       scenarios.size() == 1 ? scenarios[0].scenario.name : count(scenarios.size(), "scenario"),
       body);
 }
 
-std::string index_page(const api::RunOutcome& run, const api::SavedFailure& saved,
-                       const std::string& folder, const TestScope& scope) {
-  std::string body = index_heading(run.conclusion, folder);
-  if (run.violation() != nullptr) body += failure_card(saved, run.scenario, 1, folder);
-  body += other_failures({saved}, folder);
-  ScenarioOutcome outcome;
-  outcome.runs = 1;
-  outcome.events = run.result.events;
-  outcome.probes = run.result.probes;
-  outcome.evidence = run.conclusion.evidence;
-  for (const Violation& violation : run.result.violations) {
-    DistinctFailure& failure = outcome.failures.emplace_back();
-    failure.violation = violation;
-    failure.count = 1;
-  }
-  const NamedCounts faults = fault_effects(run.result);
-  return result_page(run.scenario.name,
-                     body + coverage_cards(run.scenario, outcome, faults, "time", scope));
-}
-
-std::string save_index_of_repros(const api::FuzzOutcome& campaign, const std::string& folder,
-                                 const TestScope& scope) {
+void save_index_of_repros(const Document& document, const Registry& registry,
+                          const api::FuzzOutcome& campaign, const std::string& folder) {
   const std::string path = std::filesystem::path(folder) / "index.html";
   const FolderLock lock(folder);  // the page also lists the failures of other commands
   bool is_due = is_result_page(path);
   for (const api::SavedFailure& saved : campaign.failures) is_due |= !saved.repro.empty();
-  return is_due && save_result_page(path, index_page(campaign, folder, scope)) ? path : "";
+  if (is_due) save_result_page(path, index_page(document, registry, campaign, folder));
 }
 
 }  // namespace ordain::report

@@ -3,30 +3,21 @@
 #pragma once
 
 #include <ordain/fuzz.h>
-#include <ordain/run.h>
 
 #include <string>
-#include <vector>
+
+#include "tools/report/document.h"
 
 namespace ordain::report {
 
-// The limits of the result of an `ordain test`.
-struct TestScope {
-  std::vector<std::string> untried{};  // the words of --faults that no run had
-  std::string software{};              // the programs and their versions
-};
-
-// Both link the failures' pages relative to `folder`, in which the index will be, and the files of
-// a test that this folder has. They also list the folder's earlier failures.
-std::string index_page(const api::FuzzOutcome& campaign, const std::string& folder,
-                       const TestScope& scope = {});
-// `saved` is ignored unless the run has a violation.
-std::string index_page(const api::RunOutcome& run, const api::SavedFailure& saved,
-                       const std::string& folder, const TestScope& scope = {});
+// Links the failures' pages relative to `folder`, in which the index will be, and the files of a
+// test that this folder has. It also lists the folder's earlier failures.
+std::string index_page(const Document& document, const Registry& registry,
+                       const api::FuzzOutcome& campaign, const std::string& folder);
 
 // Saves index.html in the folder of a campaign's repros. Without a repro, it only brings an earlier
-// index up to date. Returns the file's path, or "" if it saves nothing.
-std::string save_index_of_repros(const api::FuzzOutcome& campaign, const std::string& folder,
-                                 const TestScope& scope = {});
+// index up to date.
+void save_index_of_repros(const Document& document, const Registry& registry,
+                          const api::FuzzOutcome& campaign, const std::string& folder);
 
 }  // namespace ordain::report

@@ -98,6 +98,9 @@ class RunPageWriter {
            command_html("Explorer", page_.explorer_command) + file_calls_html(record_, run_.names) +
            states_html(page_) + summary_card(page_) + settings_card(page_) +
            element("div class=panes", steps_pane() + log_pane()) + plots_section(page_) +
+           element("details", page_.rows.empty()
+                                  ? ""
+                                  : "<summary>The command's report</summary>" + page_.rows) +
            links_html(page_.links) +
            json_script("ordain-run", json_line([&](JsonWriter& out) { write_lanes(out); }));
   }

@@ -46,6 +46,8 @@ struct RunPage {
   std::vector<RoleSpan> tasks{};
   std::vector<PageSubject> subjects{};
   std::vector<StateLayout> layouts{};
+  std::vector<std::string> warnings{};
+  std::string rows{};  // HTML of the command's document
 };
 
 // Returns a sentence that can stand for the violation. `steps` may be empty.

@@ -4,6 +4,7 @@
 
 #include "sim/base/text.h"
 #include "sim/explore/counterexample/fault_needs.h"
+#include "tools/report/document_html.h"
 #include "tools/report/html_page.h"
 
 namespace ordain::report {
@@ -53,7 +54,7 @@ std::string page_heading(const RunPage& page) {
   for (const std::string& note : page.notes) {
     out += element("p class=note", html(shortened(note, kLongestReason))) + "\n";
   }
-  return out;
+  return out + warnings_html(page.warnings);
 }
 
 std::string mutants_html(const RunPage& page) {

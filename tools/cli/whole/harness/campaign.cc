@@ -41,12 +41,12 @@ struct FirstRun {
   std::optional<SeedReport> report;  // if the run has passed, and all its files are written
 };
 
-Blocks TestJob::write_index(const api::FuzzOutcome& campaign, const report::TestScope& scope) {
-  results_->append("index.html", report::index_page(campaign, results_->path(), scope));
-  const std::string index = repros_.folder == results_->path()
-                                ? repros_.folder + "/index.html"
-                                : report::save_index_of_repros(campaign, repros_.folder, scope);
-  return command_row("index", campaign.failures.size() < 2 ? "" : index);
+Save TestJob::index_of(const api::FuzzOutcome& campaign) {
+  return [this, campaign](const Document& whole) {
+    results_->append("index.html", report::index_page(whole, registry, campaign, results_->path()));
+    if (repros_.folder != results_->path())
+      report::save_index_of_repros(whole, registry, campaign, repros_.folder);
+  };
 }
 
 // Runs one seed of a campaign again for the store.
@@ -67,7 +67,7 @@ SeedReport TestJob::describe_seed(const api::FuzzOutcome& campaign) {
   const std::string again = saved != nullptr ? saved->failure.seed_command : own_command();
   if (saved != nullptr) test.saved = *saved;
   test.setup = setup_.finish(test.run, test.saved);
-  output_errors.attempt([&] { files_.write_report(test.run, again, test.saved); });
+  page_ = files_.page_of(test.run, again, test.saved);
   return report_seed(test, again, fails_always(campaign.campaign.scenarios.front()));
 }
 
@@ -191,7 +191,7 @@ Report TestJob::many_runs() {
   }
   warn_of(seed.warnings);
   const bool passed = outcome.conclusion.passed();
-  const report::TestScope scope = scope_of(tally.evidence, tally.probes);
+  const TestScope scope = scope_of(tally.evidence, tally.probes);
   const auto members = [&](JsonWriter& out) {
     write_members(out, whole);
     write_software_members(out, cluster);
@@ -201,9 +201,11 @@ Report TestJob::many_runs() {
       out.number(member.value);  // writes any JSON value as it is spelled
     }
   };
-  const TestEnding ending{passed, scope, write_index(outcome, scope)};
+  const TestEnding ending{passed, scope, index_row(outcome, repros_.folder)};
   Report out = report_for_store(report_->of_campaign(whole, Drawing{seed.text}, ending), members);
-  junit_.add_xml(out, [&] { return junit_xml(outcome.scenarios, outcome.campaign); });
+  junit_.add_junit(out, "ordain fuzz",
+                   [&] { return campaign_suites(registry, outcome.scenarios, outcome.campaign); });
+  out.saves.push_back(index_of(outcome));
   return deliver(std::move(out));
 }
 

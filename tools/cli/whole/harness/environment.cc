@@ -75,7 +75,9 @@ Report TestJob::report_missing(const std::vector<std::string>& variables) {
   Report out =
       report_for_store({conclusion, command_row("next", is_typed ? command_last(next) : "")},
                        [&](JsonWriter& json) { json.field("missing_variables", variables); });
-  junit_.add_junit(out, [&] { return std::vector{junit_suite(scenario_, conclusion, 0, {})}; });
+  junit_.add_junit(out, "ordain run", [&] {
+    return std::vector{junit_suite(registry, scenario_, conclusion, 0, {})};
+  });
   return deliver(std::move(out));
 }
 

@@ -191,8 +191,8 @@ std::string TestJob::own_command() const {
   return command_last(seed_command(seed_of_test(command, scenario_)));
 }
 
-report::TestScope TestJob::scope_of(const Evidence& evidence,
-                                    const std::map<std::string, uint64_t>& probes) const {
+TestScope TestJob::scope_of(const Evidence& evidence,
+                            const std::map<std::string, uint64_t>& probes) const {
   std::vector<std::string> untried = programs::untried_faults(scenario_, evidence.faults);
   if (cluster && cluster->shares_machine) untried = programs::worker_faults_among(untried);
   if (is_lone_command()) {
@@ -203,7 +203,7 @@ report::TestScope TestJob::scope_of(const Evidence& evidence,
   if (!is_lone_command() || !probes.contains(cluster::kStartedThreads) ||
       !runner::why_no_code_sites().empty())
     std::erase(untried, "switch");
-  return {std::move(untried), software_summary(cluster)};
+  return {std::move(untried)};
 }
 
 void TestJob::warn_of_named_faults(const Conclusion& conclusion) const {
@@ -271,10 +271,12 @@ Report TestJob::report_for_store(Document document, const Members& members) cons
 Report TestJob::deliver(Report report) {
   deadline_.reset();
   display_.finish();
-  report.saves.emplace(report.saves.begin(), [&](const Document&) {
-    results_->append("results.json", printer.json_of(report));
-  });
-  output_errors.attempt([&] { printer.print(report); });
+  report.saves.emplace(report.saves.begin(),
+                       [this, json = printer.json_of(report)](const Document&) {
+                         results_->append("results.json", json);
+                       });
+  report.saves.push_back(page_);
+  show(report);
   return report_errors(report.status);
 }
 

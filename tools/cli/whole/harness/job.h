@@ -27,13 +27,12 @@ class TestJob : public JobOf<TestCommand> {
  private:
   Report execute() override;
 
-  // one_run.cc. Each write_index() returns the row that names a failure's page, if any.
+  // one_run.cc
   Report one_run();
   programs::TestRun simulate(const Scenario& seeded, const Conclusion* campaign = nullptr,
                              const std::string& repro = "");
   void save_early(programs::TestRun& test);
   void add_reruns(programs::TestRun& test, const std::string& of_campaign);
-  Blocks write_index(const programs::TestRun& test, const report::TestScope& scope);
 
   // campaign.cc
   Report many_runs();
@@ -44,7 +43,7 @@ class TestJob : public JobOf<TestCommand> {
   SeedReport report_seed(const programs::TestRun& test, const std::string& again,
                          bool fails_always = false) const;
   RunWatch watch_first_run(FirstRun& first);
-  Blocks write_index(const api::FuzzOutcome& campaign, const report::TestScope& scope);
+  Save index_of(const api::FuzzOutcome& campaign);
 
   // environment.cc
   void try_environment(const DistinctFailure& found, const std::string& repro);
@@ -52,8 +51,7 @@ class TestJob : public JobOf<TestCommand> {
   Report report_missing(const std::vector<std::string>& variables);
 
   // job.cc
-  report::TestScope scope_of(const Evidence& evidence,
-                             const std::map<std::string, uint64_t>& probes) const;
+  TestScope scope_of(const Evidence& evidence, const std::map<std::string, uint64_t>& probes) const;
   void set_date(const std::string& date);
   void settle_scenario();
   void settle_in_time();
@@ -88,6 +86,7 @@ class TestJob : public JobOf<TestCommand> {
   programs::SetupObserver setup_;  // of the run that simulate() makes
   std::optional<OutputFile> scenario_file_;
   std::optional<InterruptDeadline> deadline_;
+  Save page_;  // of --report
   size_t saved_failures_ = 0;
   bool has_tried_environment_ = false;
   std::vector<programs::NodeStack> stacks_;  // of the saved failures

@@ -187,7 +187,7 @@ Blocks LoneCommandReport::next_row(const ArgumentList& flags) const {
 
 // Switches come first, because a stall can also fail a correct test.
 Blocks LoneCommandReport::untried_rows(uint64_t runs, const std::string& faults,
-                                       const report::TestScope& scope) const {
+                                       const TestScope& scope) const {
   if (faults.empty() && is_listed("switch", scope.untried)) {
     return row("not tried", "switches between threads, which expose races") +
            next_row(campaign_flags(runs, "switch"));

@@ -26,8 +26,7 @@ class LoneCommandReport final : public TestReport {
   Blocks failure_text(const api::SavedFailure& saved, const std::string& again,
                       bool is_only_one) const;
   ArgumentList campaign_flags(uint64_t runs, const std::string& faults) const;
-  Blocks untried_rows(uint64_t runs, const std::string& faults,
-                      const report::TestScope& scope) const;
+  Blocks untried_rows(uint64_t runs, const std::string& faults, const TestScope& scope) const;
   Blocks next_row(const ArgumentList& flags) const;
   Blocks slowdown_rows(const std::map<std::string, uint64_t>& probes,
                        const ArgumentList& flags) const;

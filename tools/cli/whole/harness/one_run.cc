@@ -111,22 +111,10 @@ programs::TestRun TestJob::simulate(const Scenario& seeded, const Conclusion* ca
     output_errors.attempt([&] { programs::keep_node_files(run, *results_); });
   }
   programs::write_verdict(test, *results_);
-  if (campaign == nullptr)
-    output_errors.attempt([&] { files_.write_report(run, own_command(), test.saved); });
+  if (campaign == nullptr) page_ = files_.page_of(run, own_command(), test.saved);
   display_.finish();
   if (!command.settings.empty()) printer.warn(warnings_about(scenario_, run.warnings));
   return test;
-}
-
-Blocks TestJob::write_index(const programs::TestRun& test, const report::TestScope& scope) {
-  results_->append("index.html", report::index_page(test.run, test.saved, results_->path(), scope));
-  const std::string page = report::page_of_failure(test.saved), &folder = repros_.folder;
-  if (!report::is_result_page(page)) return {};
-  if (folder != results_->path()) {
-    report::save_result_page(folder + "/index.html",
-                             report::index_page(test.run, test.saved, folder, scope));
-  }
-  return command_row("report", page);
 }
 
 Report TestJob::one_run() {
@@ -151,7 +139,7 @@ Report TestJob::one_run() {
   if (is_seed_token(command.seed.text)) shown.seed_token = command.seed.text;
   const bool passed = run.status == api::Status::passed && run.result.verdict == Verdict::pass;
   warn_of_named_faults(run.conclusion);
-  const report::TestScope scope = scope_of(run.conclusion.evidence, run.result.probes);
+  const TestScope scope = scope_of(run.conclusion.evidence, run.result.probes);
   const auto members = [&](JsonWriter& out) {
     write_members(out, shown);
     write_repro_members(out, saved);
@@ -160,11 +148,20 @@ Report TestJob::one_run() {
     if (passed) out.field("untried_faults", scope.untried);
     out.field("wall_ms", stopwatch_.ms());
   };
-  const TestEnding ending{passed, scope, write_index(test, scope)};
+  const std::string page = report::page_of_failure(saved);
+  const TestEnding ending{passed, scope, report::is_result_page(page) ? page_row(page) : Blocks()};
   shown.timeline = Drawing{story_->text(run.violation())};
   Report out = report_for_store(report_->of_run(test, command_last(again), shown, ending), members);
   if (run.divergence) out.errors = divergence_text(*run.divergence, run.names);
   junit_.add_junit(out, shown);
+  api::FuzzOutcome campaign;
+  campaign.scenarios = {{run.scenario, ""}};
+  campaign.campaign = test.found;
+  ScenarioOutcome& tally = campaign.campaign.scenarios.emplace_back();
+  tally.runs = 1;
+  tally.probes = run.result.probes;
+  tally.evidence = run.conclusion.evidence;
+  out.saves.push_back(index_of(campaign));
   return deliver(std::move(out));
 }
 

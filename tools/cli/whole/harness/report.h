@@ -12,10 +12,15 @@
 
 namespace ordain::cli {
 
+// The limits of a test's result.
+struct TestScope {
+  std::vector<std::string> untried{};  // the words of --faults that no run had
+};
+
 // What a report says of the whole test.
 struct TestEnding {
   bool has_passed = false;
-  report::TestScope scope;
+  TestScope scope;
   Blocks page_row;  // names the index or a failure's page, if there is one
 };
 
