@@ -68,9 +68,7 @@ Blocks search_scope_text(const StoryCoverage& coverage) {
   return row("faults", replace_all(join(coverage.kinds, ", "), "_", " ")) +
          row("", "first faults are placed until {}; outages and delays last {}",
              format_seconds(coverage.last_point.ns), format_duration(coverage.fault_length)) +
-         row("liveness", coverage.checks_liveness
-                             ? "each run ended with the liveness phase"
-                             : "not checked: it is off, or no such property is selected");
+         row("liveness", coverage.checks_liveness ? "each run ended with the liveness phase" : "");
 }
 
 void write_failed_variation(JsonWriter& out, const api::StoryFailure& failure) {

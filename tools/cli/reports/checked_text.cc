@@ -140,8 +140,7 @@ std::string liveness_text(const RunReport& report) {
   const LivenessResult& liveness = report.result.liveness;
   const bool is_continued = scenario.story && scenario.story->first_added;
   if (is_continued && liveness.outcome == LivenessOutcome::unchecked) return "not checked";
-  if (scenario.story && !scenario.liveness.on)
-    return R"(not checked: a story needs "liveness": true for that)";
+  if (scenario.story && !scenario.liveness.on) return "";
   if (report.result.core.empty()) return report.is_brief ? "not checked" : "";
   if (scenario.nodes.is_cluster_file()) {
     if (liveness.outcome != LivenessOutcome::late || !report.conclusion.passed()) return "";

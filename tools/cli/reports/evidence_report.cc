@@ -35,18 +35,32 @@ std::string rare_steps_text(const Evidence& evidence) {
   return "rarely handled: " + join(names, ", ") + "; try more runs or a longer /duration";
 }
 
+// A few gaps tell an author what to test next. Many only show that a scenario is narrow, so a
+// terminal counts them.
 Blocks unreached_rows(const Evidence& evidence, const std::map<std::string, uint64_t>& probes) {
-  const auto never = [&](const char* what, const std::map<std::string, uint64_t>& counts) {
-    const std::vector<std::string> names = never_counted(counts);
-    return names.empty() || !has_step_counts(evidence) ? "" : what + some_of(names);
+  constexpr size_t kMostNamedGaps = 8;
+  std::vector<std::string> lists, counts;
+  size_t gaps = 0;
+  const auto add = [&](const char* noun, const char* heading, const auto& runs_by_name) {
+    const std::vector<std::string> names = never_counted(runs_by_name);
+    if (names.empty()) return;
+    gaps += names.size();
+    counts.push_back(count(names.size(), noun));
+    lists.push_back(heading + join(names, ", "));
   };
-  return rows_under(
-      "coverage",
-      {missed_probes(probes), never("messages never received: ", evidence.messages),
-       never("timers never fired: ", evidence.timers),
-       has_type_counts(evidence) ? never("facts never reported: ", evidence.findings.by_type.facts)
-                                 : "",
-       never("BUGGIFY points and picks never used: ", evidence.picks), rare_steps_text(evidence)});
+  add("probe", "not reached: ", probes);
+  if (has_step_counts(evidence)) {
+    add("message", "messages never received: ", evidence.messages);
+    add("timer", "timers never fired: ", evidence.timers);
+    if (has_type_counts(evidence))
+      add("fact", "facts never reported: ", evidence.findings.by_type.facts);
+    add("random choice", "BUGGIFY points and picks never used: ", evidence.picks);
+  }
+  lists.push_back(rare_steps_text(evidence));
+  if (gaps <= kMostNamedGaps) return rows_under("coverage", lists);
+  return row("coverage", "not reached: {} (--format json lists them)", join(counts, ", "))
+             .only_in(Medium::terminal) +
+         rows_under("coverage", lists).only_in(Medium::file);
 }
 
 Blocks liveness_rows(const Evidence& evidence) {
@@ -118,8 +132,7 @@ Blocks evidence_rows(const Evidence& evidence, uint64_t runs,
   if (!out.empty() && evidence.runs != runs)
     out += row("", "these figures cover {} of {}", evidence.runs, count(runs, "run"));
   out += row("known", known_failures_text(evidence.known_failures, "run"));
-  if (const std::string hit = counts_text(probes); !hit.empty())
-    out += row("probes", "runs that reached each: " + hit);
+
   return out + unreached_rows(evidence, probes);
 }
 
