@@ -13,10 +13,10 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   folder.file("raft.json", R"({"name": "x", "protocol": "raft", "nodes": 3})");
   folder.file("program.json",
               R"({"name": "x", "protocol": "maelstrom", "nodes": 3, "clients": {"count": 1}})");
-  set_warning_handler([](const std::string&) {});
   try {
-    const grader::Lab lab = grader::read_lab(
-        folder.file("lab.json", std::string(data, data + size)), builtin_registry());
+    const grader::Lab lab =
+        grader::read_lab(folder.file("lab.json", std::string(data, data + size)),
+                         builtin_registry(), ignore_warning);
     for (const grader::LabTest& each : lab.tests) {
       if (each.scenario.protocol.empty() || each.points < 0) std::abort();
     }

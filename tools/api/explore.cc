@@ -24,7 +24,6 @@
 #include "tools/api/repro_files.h"
 #include "tools/api/run_steps.h"
 #include "tools/files/path_claims.h"
-#include "tools/files/warnings.h"
 #include "tools/files/write_repro.h"
 
 namespace ordain::api {
@@ -96,7 +95,8 @@ void examine_timed_run(const Registry& registry, const Scenario& scenario, const
            out.violation.property + ".repro.json";
   }
   SavedFailure saved;
-  ReproFiles files(registry, {path, scenario.source, false, shrinks}, tree, saved);
+  ReproFiles files(registry, {path, scenario.source, false, shrinks}, tree, saved,
+                   options.control.warn);
   FailurePlan plan{
       .store = path.empty() ? nullptr : &files, .verifies = true, .violation = &out.violation};
   plan.progress = options.control.progress;
@@ -108,7 +108,7 @@ void examine_timed_run(const Registry& registry, const Scenario& scenario, const
   out.timed_steps = std::move(examined.steps);
   out.repro = saved.repro;
   if (out.repro.empty()) out.no_repro = saved.trouble;
-  if (!out.repro.empty() && !saved.trouble.empty()) report_warning(saved.trouble);
+  if (!out.repro.empty() && !saved.trouble.empty()) options.control.warn({saved.trouble});
 }
 
 // Returns nothing, and adds the reason to `refuted`, if a timed run does not confirm the path.

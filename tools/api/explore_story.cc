@@ -89,7 +89,7 @@ void examine_variation(const Registry& registry, const Scenario& scenario, const
            safe_file_name(violation != nullptr ? violation->property : "undecided") + ".repro.json";
   }
   SavedFailure saved;
-  ReproFiles files(registry, {path, scenario.source}, tree, saved);
+  ReproFiles files(registry, {path, scenario.source}, tree, saved, options.control.warn);
   FailurePlan plan{.store = path.empty() ? nullptr : &files,
                    .verifies = true,
                    .violation = violation,

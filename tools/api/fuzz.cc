@@ -32,7 +32,6 @@
 #include "tools/files/portable_scenario.h"
 #include "tools/files/report_folder.h"
 #include "tools/files/typed_command.h"
-#include "tools/files/warnings.h"
 
 namespace ordain::api {
 namespace {
@@ -42,8 +41,8 @@ using Scenarios = std::vector<CampaignScenario>;
 // Throws one InputError with every error of every file.
 Scenarios read_scenarios(const Registry& registry, const std::vector<std::string>& paths,
                          const ScenarioRequest& request, const std::vector<std::string>& inputs,
-                         Decoding decoding) {
-  GivenInputs given(registry, inputs, decoding);
+                         Decoding decoding, const Warn& warn) {
+  GivenInputs given(registry, inputs, warn, decoding);
   Scenarios out;
   std::vector<Problem> problems;
   std::string guide;
@@ -59,7 +58,7 @@ Scenarios read_scenarios(const Registry& registry, const std::vector<std::string
       main.has_options = changes_scenario(request) || !inputs.empty();
       main.size_advice = size_advice(main.scenario, registry);
       Scenarios further =
-          further_scenarios(registry, path, request, main.scenario, !inputs.empty());
+          further_scenarios(registry, path, request, main.scenario, !inputs.empty(), warn);
       std::move(further.begin(), further.end(), std::back_inserter(out));
     } catch (const InputError& error) {
       if (guide.empty()) guide = guide_of(error);
@@ -95,13 +94,13 @@ std::optional<Scenarios> read_as_older(const Registry& registry,
                                        const std::vector<std::string>& paths,
                                        ScenarioRequest request,
                                        const std::vector<std::string>& inputs,
-                                       const CampaignOptions& options) {
+                                       const CampaignOptions& options, const Warn& warn) {
   const SavedCampaign saved = find_saved_campaign(options);
   if (saved.scenarios.empty() || !saved.rules().are_old()) return std::nullopt;
   request.is_for_token = true;
   for (const ScenarioRequest& each : {request, with_rules(request, saved.rules())}) {
     try {
-      Scenarios out = read_scenarios(registry, paths, each, inputs, Decoding::text);
+      Scenarios out = read_scenarios(registry, paths, each, inputs, Decoding::text, warn);
       if (saved_scenarios(registry, campaign_file(options), saved, out)) return out;
     } catch (const InputError&) {  // the caller reports today's error
     }
@@ -132,13 +131,14 @@ std::string slow_run_text(const ordain::detail::SlowRun& slow, const std::string
          std::to_string(slow.time.ns / seconds(1).ns) + " s";
 }
 
-void warn_of_slow_run(const ordain::detail::SlowRun& slow, const Scenario& scenario) {
-  report_warning(slow_run_text(slow, "had") + " when it was interrupted, and the others took " +
-                 format_seconds(slow.usual_time.ns) + " on average. It may hang; repeat it with " +
-                 "--seed " + slow.seed +
-                 (is_lone_command(scenario)
-                      ? ", and give the test a short timeout, as in `go test -timeout 20s`"
-                      : ""));
+void warn_of_slow_run(const ordain::detail::SlowRun& slow, const Scenario& scenario,
+                      const Warn& warn) {
+  warn({slow_run_text(slow, "had") + " when it was interrupted, and the others took " +
+        format_seconds(slow.usual_time.ns) + " on average. It may hang; repeat it with " +
+        "--seed " + slow.seed +
+        (is_lone_command(scenario)
+             ? ", and give the test a short timeout, as in `go test -timeout 20s`"
+             : "")});
 }
 
 CampaignOutcome run_or_continue(const Registry& registry, const Scenarios& scenarios,
@@ -159,13 +159,12 @@ CampaignOutcome run_or_continue(const Registry& registry, const Scenarios& scena
     if (campaign.report.empty()) early.save(scenarios, scenario, failure);
   };
   campaign.verifies_programs = false;  // save_failures() does
-  Warnings warnings;
-  for (const CampaignScenario& each : scenarios) add_timing_warning(each.scenario, warnings);
-  report_warnings(warnings);
+  const Warn& warn = options.control.warn;
+  for (const CampaignScenario& each : scenarios) warn_of_fixed_timing(each.scenario, warn);
   std::vector<VerdictReason> doubts;
   if (!saved_in.empty()) {
     const TestedProgram program(registry, scenarios, campaign, options.control);
-    campaign.identify_program = [program, &saved_in, &doubts,
+    campaign.identify_program = [program, &saved_in, &doubts, &warn,
                                  engine = find_saved_campaign(campaign).engine](
                                     const ProgramHashes* saved) {
       if (saved != nullptr && program.is_upgraded_since(*saved, engine)) {
@@ -173,13 +172,14 @@ CampaignOutcome run_or_continue(const Registry& registry, const Scenarios& scena
                           saved_in + " is from before an upgrade of Ordain, so your protocol may "
                                      "have changed too; remove it and run `fuzz` again"});
       } else if (saved != nullptr) {
-        program.require_same(saved_in, *saved, doubts);
+        program.require_same(saved_in, *saved, doubts, warn);
       }
       return program.hashes();
     };
   }
   CampaignOutcome out = run_campaign(scenarios, registry, campaign);
-  if (out.interrupted && !slow.seed.empty()) warn_of_slow_run(slow, scenarios.front().scenario);
+  if (out.interrupted && !slow.seed.empty())
+    warn_of_slow_run(slow, scenarios.front().scenario, warn);
   for (const VerdictReason& doubt : doubts) object_to_pass(out.scenarios.front(), doubt);
   return out;
 }
@@ -240,20 +240,20 @@ FuzzOutcome fuzz(const Registry& registry, const std::vector<std::string>& paths
   const PathClaimScope claims;
   return fuzz_loaded(registry,
                      load_campaign(registry, paths, {parse_settings(load.settings)}, load.inputs,
-                                   options.campaign),
+                                   options.campaign, load.warn),
                      options);
 }
 
 LoadedCampaign load_campaign(const Registry& registry, const std::vector<std::string>& paths,
                              const ScenarioRequest& request, const std::vector<std::string>& inputs,
-                             const CampaignOptions& options) try {
-  LoadedCampaign out{read_scenarios(registry, paths, request, inputs, Decoding::text)};
+                             const CampaignOptions& options, const Warn& warn) try {
+  LoadedCampaign out{read_scenarios(registry, paths, request, inputs, Decoding::text, warn)};
   out.load_raw = [=, &registry] {
-    return read_scenarios(registry, paths, request, inputs, Decoding::none);
+    return read_scenarios(registry, paths, request, inputs, Decoding::none, ignore_warning);
   };
   return out;
 } catch (const InputError&) {
-  std::optional<Scenarios> older = read_as_older(registry, paths, request, inputs, options);
+  std::optional<Scenarios> older = read_as_older(registry, paths, request, inputs, options, warn);
   if (!older) throw;
   return {std::move(*older)};
 }
@@ -271,7 +271,7 @@ FuzzOutcome fuzz_loaded(const Registry& registry, LoadedCampaign loaded, FuzzOpt
   ReproOptions repros = options.repros;
   repros.workers = campaign.workers;
   repros.strategy = campaign.strategy;
-  EarlyRepros early(registry, std::move(repros));
+  EarlyRepros early(registry, std::move(repros), options.control.warn);
   std::vector<ordain::detail::SingleRun> single_runs;
   if (campaign.report.empty())
     single_runs = run_single_scenarios(registry, out.scenarios, campaign.workers, options.control);
@@ -305,7 +305,8 @@ FuzzOutcome merge(const Registry& registry, const std::vector<std::string>& path
   std::vector<VerdictReason> doubts;
   // The verdict is about the program that the shards ran, so an upgrade does not void it.
   for (const auto& [file, saved] : merged.programs) {
-    if (!program.is_upgraded_since(saved, merged.engine)) program.require_same(file, saved, doubts);
+    if (!program.is_upgraded_since(saved, merged.engine))
+      program.require_same(file, saved, doubts, options.control.warn);
   }
   if (!doubts.empty()) object_to_pass(merged.outcome.scenarios.front(), doubts.front());
   merged.options.workers.jobs = options.jobs;

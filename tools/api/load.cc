@@ -19,13 +19,15 @@ Scenario finish_loading(const Registry& registry, Scenario scenario, const Given
 }  // namespace
 
 Scenario load(const Registry& registry, const std::string& path, const LoadOptions& options) {
-  return load_request(registry, path, {parse_settings(options.settings)}, options.inputs);
+  return load_request(registry, path, {parse_settings(options.settings)}, options.inputs,
+                      options.warn);
 }
 
 Scenario load_request(const Registry& registry, const std::string& path,
-                      const ScenarioRequest& request, const std::vector<std::string>& inputs) {
+                      const ScenarioRequest& request, const std::vector<std::string>& inputs,
+                      const Warn& warn) {
   const PathClaimScope claims;
-  GivenInputs given(registry, inputs);
+  GivenInputs given(registry, inputs, warn);
   return finish_loading(registry, given.load_file(path, request), given);
 }
 
@@ -49,7 +51,7 @@ ArgumentList request_arguments(const ScenarioRequest& request,
 
 Scenario load_text(const Registry& registry, std::string_view json, const LoadOptions& options) {
   const PathClaimScope claims;
-  GivenInputs inputs(registry, options.inputs);
+  GivenInputs inputs(registry, options.inputs, options.warn);
   return finish_loading(
       registry, inputs.load(json, "scenario.json", {parse_settings(options.settings)}), inputs);
 }

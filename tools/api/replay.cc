@@ -11,7 +11,6 @@
 #include "tools/api/replay_steps.h"
 #include "tools/api/run_steps.h"
 #include "tools/files/program_files.h"
-#include "tools/files/warnings.h"
 
 namespace ordain::api {
 namespace {
@@ -38,18 +37,18 @@ bool recurs_exactly(const Repro& repro, const RunOutcome& run) {
          (!repro.fingerprint || std::any_of(found.begin(), found.end(), is_saved));
 }
 
-void warn_of_processor(const std::string& saved) {
-  report_warning("this run was saved on " + saved + ", and this machine is " + own_processor() +
-                 ". The program makes other system calls here, so expect another digest. A "
-                 "failure that depends on threads, random numbers or exact timing may not recur; "
-                 "then replay it on " +
-                 saved + ", or search again here");
+void warn_of_processor(const std::string& saved, const Warn& warn) {
+  warn({"this run was saved on " + saved + ", and this machine is " + own_processor() +
+        ". The program makes other system calls here, so expect another digest. A "
+        "failure that depends on threads, random numbers or exact timing may not recur; "
+        "then replay it on " +
+        saved + ", or search again here"});
 }
 
-void warn_of_missed_faults(const RunOutcome& run) {
+void warn_of_missed_faults(const RunOutcome& run, const Warn& warn) {
   for (const auto& [position, reason] : faults_not_injected(run)) {
-    report_warning("a fault was not injected as saved: " + reason + "\n" +
-                   write_value_inline(run.scenario.tree.find("faults")->items[position]));
+    warn({"a fault was not injected as saved: " + reason + "\n" +
+          write_value_inline(run.scenario.tree.find("faults")->items[position])});
   }
 }
 
@@ -87,10 +86,11 @@ ReplayOutcome replay(const Registry& registry, const Scenario& repro,
   if (saved.property == kNoHang && !is_lost(saved)) platform::expect_handler_crashes();
   const std::string processor = other_processor(registry, prepared.scenario);
   ProgramLauncher* launcher = launcher_of(registry, prepared.scenario.protocol);
-  if (launcher != nullptr) warn_of_other_selection(prepared.scenario, *launcher);
+  const Warn& warn = options.run.control.warn;
+  if (launcher != nullptr) warn_of_other_selection(prepared.scenario, *launcher, warn);
   const bool has_other_digest = saved.engine != kEngineVersion || !processor.empty();
   if (options.mode == ReplayMode::expect_pass) return judge_fix(registry, prepared, saved, options);
-  if (!processor.empty()) warn_of_processor(processor);
+  if (!processor.empty()) warn_of_processor(processor, warn);
   const bool lenient = options.mode == ReplayMode::automatic ? has_other_digest
                                                              : options.mode == ReplayMode::lenient;
   const bool in_worker = is_lost(saved);
@@ -109,7 +109,7 @@ ReplayOutcome replay(const Registry& registry, const Scenario& repro,
     out.lenient = true;
     return out;
   }
-  warn_of_missed_faults(out.run);
+  warn_of_missed_faults(out.run, warn);
   // Distinguishes a digest that changes by itself from one that a change of the code has moved.
   if (!in_worker) set_divergence(out.run, verify(prepared.spec, prepared.scenario.seed));
   add_reason(out, {VerdictRule::replay, "the saved run does not recur"});

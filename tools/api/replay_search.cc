@@ -112,7 +112,8 @@ std::optional<Scenario> default_swarm_of(const Registry& registry, const Scenari
 // Returns "" if it cannot be saved, which must not cost the verdict.
 std::string save_search_failure(const Registry& registry, const CampaignScenario& scenario,
                                 CampaignOutcome outcome, const DistinctFailure& failure,
-                                const CampaignOptions& campaign, const std::string& folder) {
+                                const CampaignOptions& campaign, const ReplayOptions& how) {
+  const std::string& folder = how.folder;
   if (folder.empty()) return "";
   outcome.scenarios.front().failures = {failure};
   ReproOptions options;
@@ -122,7 +123,7 @@ std::string save_search_failure(const Registry& registry, const CampaignScenario
   try {
     const PathClaimScope claims;
     const ReproFolder made(folder);
-    const auto saved = save_as_found({scenario}, registry, outcome, options);
+    const auto saved = save_as_found({scenario}, registry, outcome, options, how.run.control.warn);
     return saved.empty() ? "" : saved.front().repro;
   } catch (const InputError&) {
     return "";
@@ -185,7 +186,7 @@ bool search_for_failure(const Registry& registry, const Scenario& given, const S
     trial.is_of_search = true;
     trial.verdict = run.verdict;
     trial.undecided = run.undecided;
-    trial.repro = save_search_failure(registry, searched, outcome, *failure, campaign, how.folder);
+    trial.repro = save_search_failure(registry, searched, outcome, *failure, campaign, how);
     note_violation(result_of(run), out);
     VerdictReason reason{failure->is_undecided() ? run.undecided_by : VerdictRule::properties,
                          failure->violation.reason, 1, run.seed()};

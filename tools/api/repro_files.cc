@@ -18,11 +18,13 @@ bool path_exists(const std::string& path) {
   return std::filesystem::exists(std::filesystem::symlink_status(path, none));
 }
 
-ReproFiles::ReproFiles(const Registry& registry, ReproPlace place, Value found, SavedFailure& saved)
+ReproFiles::ReproFiles(const Registry& registry, ReproPlace place, Value found, SavedFailure& saved,
+                       Warn warn)
     : registry_(registry),
       place_(std::move(place)),
       found_(std::move(found)),
       saved_(saved),
+      warn_(std::move(warn)),
       folder_(resolved_path(place_.path).parent_path()) {
   std::error_code missing;
   is_stream_ =
@@ -35,7 +37,7 @@ void ReproFiles::save_found() {
   const std::string& path = place_.path;
   try {
     if (!holds_same_run(path, found_) && !is_shrunk_already()) {
-      if (place_.is_in_folder && peek_json(path).keys.empty()) vacate_path(path);
+      if (place_.is_in_folder && peek_json(path).keys.empty()) vacate_path(path, warn_);
       write_unchecked(path, found_);
     }
     std::error_code ignored;  // the new time tells the file's writer that it is cited here too
@@ -73,7 +75,8 @@ bool ReproFiles::save_shrunk(const ShrinkOutcome& outcome, const Scenario& /*run
     if (why.empty()) {
       replace_found(file, shrunk);
       if (const auto& story = outcome.shrunk_story)
-        saved_.shrunk_story = save_shrunk_story(place_.path, *story, place_.source, registry_);
+        saved_.shrunk_story =
+            save_shrunk_story(place_.path, *story, place_.source, registry_, warn_);
       return true;
     }
     saved_.trouble = "saved without shrinking, because the shrunk run does not replay: " + why;
@@ -89,7 +92,7 @@ void ReproFiles::keep_found() {
 
 void ReproFiles::replace_found(OutputFile& file, const Value& shrunk) {
   const FolderLock lock(folder_);
-  if (!holds_same_run(place_.path, found_)) back_up_other_repro(place_.path, shrunk);
+  if (!holds_same_run(place_.path, found_)) back_up_other_repro(place_.path, shrunk, warn_);
   close(file);
 }
 
@@ -102,12 +105,12 @@ OutputFile ReproFiles::open(const std::string& path) const {
 }
 
 void ReproFiles::close(OutputFile& file) const {
-  place_.is_in_folder ? close_own_file(file) : file.close();
+  place_.is_in_folder ? close_own_file(file, warn_) : file.close();
 }
 
 void ReproFiles::write_unchecked(const std::string& path, const Value& tree) const {
   OutputFile file = open(path);
-  save_repro_as_found(file, tree, place_.source, registry_);
+  save_repro_as_found(file, tree, place_.source, registry_, warn_);
   if (place_.is_in_folder) stamp_as_own(path);
 }
 

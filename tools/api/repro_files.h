@@ -23,7 +23,8 @@ class ReproFiles final : public FailureStore {
  public:
   // Records the paths, the replay command and any trouble in `saved`, which may have them from an
   // earlier save_found().
-  ReproFiles(const Registry& registry, ReproPlace place, Value found, SavedFailure& saved);
+  ReproFiles(const Registry& registry, ReproPlace place, Value found, SavedFailure& saved,
+             Warn warn);
 
   void save_found() override;
   std::string replay_found() override;  // the file then lists all files that its program reads
@@ -45,6 +46,7 @@ class ReproFiles final : public FailureStore {
   const ReproPlace place_;
   const Value found_;
   SavedFailure& saved_;
+  const Warn warn_;
   const std::string folder_;
   bool is_stream_ = false;
 };

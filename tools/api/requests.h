@@ -6,16 +6,17 @@
 
 #include "sim/explore/campaign/campaign.h"
 #include "sim/scenario/request/request.h"
-#include "tools/files/warning_sink.h"
+#include "tools/files/warnings.h"
 
 namespace ordain::api {
 
 struct FuzzOptions;
 struct FuzzOutcome;
 
-// `inputs` are the values of --input.
+// `inputs` are the values of --input. A trial or a repeated load needs no `warn`.
 Scenario load_request(const Registry& registry, const std::string& path,
-                      const ScenarioRequest& request, const std::vector<std::string>& inputs = {});
+                      const ScenarioRequest& request, const std::vector<std::string>& inputs = {},
+                      const Warn& warn = ignore_warning);
 
 struct LoadedCampaign {
   std::vector<CampaignScenario> scenarios;
@@ -34,7 +35,7 @@ ScenarioRequest with_rules(ScenarioRequest request, EngineRules rules);
 // earlier engine's file of this campaign.
 LoadedCampaign load_campaign(const Registry& registry, const std::vector<std::string>& paths,
                              const ScenarioRequest& request, const std::vector<std::string>& inputs,
-                             const CampaignOptions& options);
+                             const CampaignOptions& options, const Warn& warn);
 FuzzOutcome fuzz_loaded(const Registry& registry, LoadedCampaign loaded, FuzzOptions options);
 
 // Returns the options that repeat the request.

@@ -32,7 +32,7 @@ void save_repro(const Registry& registry, const RunOutcome& run, const std::stri
   const PathClaimScope claims;
   OutputFile file("--save-repro", path, run.scenario.source);
   ordain::save_repro(file, repro_tree(run.scenario, run.result, run.cause), run.scenario.source,
-                     registry);
+                     registry, pass_to_warning_handler);
 }
 
 }  // namespace ordain::api

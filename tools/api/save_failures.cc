@@ -221,7 +221,8 @@ class Saver {
     return {registry_,
             {path, scenario.path, true, options_.shrink},
             found_tree(scenario, saved),
-            saved};
+            saved,
+            control_.warn};
   }
 
   Scenario found_run(const CampaignScenario& scenario, const SavedFailure& saved) const {
@@ -308,7 +309,7 @@ void EarlyRepros::save(const std::vector<CampaignScenario>& scenarios, size_t sc
   saved.scenario = scenario;
   saved.failure = failure;
   if (const FolderLock lock(options_.folder);
-      Saver(registry_, options_, {}).save(scenarios[scenario], saved)) {
+      Saver(registry_, options_, {.warn = warn_}).save(scenarios[scenario], saved)) {
     created_.emplace_back(saved, time_of_write(saved.repro));
   }
   if (options_.on_found) options_.on_found(saved);
@@ -337,8 +338,8 @@ TimeLimit limit_after_runs(Duration time, const ReproOptions& options, int64_t s
 
 std::vector<SavedFailure> save_as_found(const std::vector<CampaignScenario>& scenarios,
                                         const Registry& registry, const CampaignOutcome& outcome,
-                                        const ReproOptions& options) {
-  const Control unstoppable;
+                                        const ReproOptions& options, const Warn& warn) {
+  const Control unstoppable{.warn = warn};
   Saver saver(registry, options, unstoppable, &outcome);
   std::vector<SavedFailure> out;
   for (size_t i = 0; i < scenarios.size(); ++i) {
@@ -359,7 +360,8 @@ std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& sce
                                         const ReproOptions& options, const Control& control,
                                         const TimeLimit& time,
                                         std::optional<Divergence>* divergence) {
-  std::vector<SavedFailure> out = save_as_found(scenarios, registry, outcome, options);
+  std::vector<SavedFailure> out =
+      save_as_found(scenarios, registry, outcome, options, control.warn);
   const RunDeadline deadline(time.left_for(TimeLimit::Work::any));
   Saver saver(registry, options, control, &outcome);
   if (!saver.may_repeat(scenarios, out)) {

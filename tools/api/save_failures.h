@@ -48,14 +48,14 @@ TimeLimit limit_after_runs(Duration time, const ReproOptions& options, int64_t s
 // Does only the first step of save_failures(), which may follow and then uses the same files.
 std::vector<SavedFailure> save_as_found(const std::vector<CampaignScenario>& scenarios,
                                         const Registry& registry, const CampaignOutcome& outcome,
-                                        const ReproOptions& options);
+                                        const ReproOptions& options, const Warn& warn);
 
 // Saves failures while their campaign continues, so that a kill loses none. save_failures() then
 // uses the same files.
 class EarlyRepros {
  public:
-  EarlyRepros(const Registry& registry, ReproOptions options)
-      : registry_(registry), options_(std::move(options)) {}
+  EarlyRepros(const Registry& registry, ReproOptions options, Warn warn)
+      : registry_(registry), options_(std::move(options)), warn_(std::move(warn)) {}
 
   void save(const std::vector<CampaignScenario>& scenarios, size_t scenario,
             const DistinctFailure& failure);
@@ -66,6 +66,7 @@ class EarlyRepros {
  private:
   const Registry& registry_;
   ReproOptions options_;
+  Warn warn_;
   std::vector<std::pair<SavedFailure, std::filesystem::file_time_type>> created_;
 };
 

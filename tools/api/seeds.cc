@@ -128,9 +128,7 @@ std::vector<SeedsOutcome> run_planned_seeds(const Registry& registry,
   std::vector<Tally> tallies;
   tallies.reserve(scenarios.size());
   for (const Scenario* scenario : scenarios) {
-    Warnings warnings;
-    if (each > 1) add_timing_warning(*scenario, warnings);
-    report_warnings(warnings);
+    if (each > 1) warn_of_fixed_timing(*scenario, control.warn);
     outcomes.emplace_back().seeds = {seeds.first, seeds.first};
     tallies.emplace_back(*scenario, Tally::Kind::seeds);
   }

@@ -5,12 +5,12 @@
 #include <vector>
 
 #include "sim/scenario/scenario.h"
-#include "tools/files/warning_sink.h"
+#include "tools/files/warnings.h"
 
 namespace ordain::api {
 
 // The stories of older labs repeat one schedule.
-inline void add_timing_warning(const Scenario& scenario, Warnings& to) {
+inline void warn_of_fixed_timing(const Scenario& scenario, const Warn& warn) {
   const Value* start_seeds = scenario.tree.at_pointer("/config/start_seeds");
   if (scenario.story == nullptr || start_seeds == nullptr || start_seeds->text != "1") return;
   std::string fixed = "the program's random timeouts";
@@ -19,7 +19,7 @@ inline void add_timing_warning(const Scenario& scenario, Warnings& to) {
     fixed += " or the network's delays";
     options += R"( --set '/network/delay=["1ms","10ms"]')";
   }
-  to.push_back({scenario.source + ": the seeds do not vary " + fixed + "; add " + options});
+  warn({scenario.source + ": the seeds do not vary " + fixed + "; add " + options});
 }
 
 }  // namespace ordain::api

@@ -52,13 +52,14 @@ ShrinkAndSave shrink_and_save(const Registry& registry, const Scenario& failing,
   const std::string name = file_name.substr(0, file_name.find('.'));
   if (!name.empty()) out.scenario.set("name", Value::string(name));
   try {
-    ordain::save_repro(*file, out.scenario, failing.source, registry);
+    ordain::save_repro(*file, out.scenario, failing.source, registry, options.control.warn);
   } catch (const InputError& error) {
     return {std::move(out), "", error};
   }
   std::string story;
   if (out.shrunk_story)
-    story = save_shrunk_story(file->path(), *out.shrunk_story, failing.source, registry);
+    story = save_shrunk_story(file->path(), *out.shrunk_story, failing.source, registry,
+                              options.control.warn);
   return {std::move(out), story};
 }
 

@@ -114,7 +114,7 @@ void run_points(const RunPlace& place, const Registry& registry, const SweepOpti
                 std::vector<SweepPoint>& points) {
   SeedsOptions seeds;
   seeds.verify = options.verify;
-  seeds.control.stop = options.control.stop;
+  seeds.control = {.stop = options.control.stop, .warn = options.control.warn};
   SeedPlan plan{place};
   plan.execution = [&](const PreparedRun& run, std::string& observations) {
     Measurements one;

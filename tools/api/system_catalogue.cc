@@ -15,6 +15,7 @@
 #include "tools/api/catalogue.h"
 #include "tools/api/loading/scenario_names.h"
 #include "tools/api/loading/starter_scenario.h"
+#include "tools/api/requests.h"
 #include "tools/files/read_file.h"
 #include "tools/files/scenario_files.h"
 
@@ -77,7 +78,7 @@ void add_messages(Value& rows, const Registry& registry, const Protocol& protoco
                                     ? NamedScenario{{}, write_value(starter_scenario(protocol))}
                                     : find_named_scenario(registry, protocol.name);
     if (!named.text.empty()) add_types(load_text(registry, named.text));
-    for (const std::string& file : named.files) add_types(load(registry, file));
+    for (const std::string& file : named.files) add_types(load_request(registry, file, {}));
   } catch (const InputError&) {
     return;  // the protocol has a required setting, or its library is missing
   }

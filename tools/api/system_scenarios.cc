@@ -64,8 +64,9 @@ std::string text_without_name(Value tree) {
 class SystemSwarms {
  public:
   SystemSwarms(const Registry& registry, std::string word, ScenarioRequest request,
-               const Scenario& main)
+               const Scenario& main, const Warn& warn)
       : registry_(registry),
+        warn_(warn),
         word_(std::move(word)),
         options_(shell_text(request_arguments(request))),
         request_(std::move(request)),
@@ -100,7 +101,7 @@ class SystemSwarms {
  private:
   std::optional<Scenario> load(const ScenarioCandidate& candidate,
                                const ScenarioRequest& request) const {
-    Scenario out = GivenInputs(registry_, {}).load_candidate(candidate, request);
+    Scenario out = GivenInputs(registry_, {}, warn_).load_candidate(candidate, request);
     if (out.protocol != protocol_called(registry_, word_) || out.expect.verdict != Verdict::pass)
       return std::nullopt;
     prepare_groups(out, registry_);
@@ -122,6 +123,7 @@ class SystemSwarms {
   }
 
   const Registry& registry_;
+  const Warn& warn_;
   std::string word_, options_;
   ScenarioRequest request_;
   std::set<uint64_t> marks_;
@@ -143,11 +145,12 @@ std::optional<Scenario> replaced_scenario_of(const SeedToken& token, const Regis
 
 // Today's rules may refuse what the token's engine has run, such as a table that is in doubt.
 Scenario load_main_for(const SeedToken& token, const Registry& registry, const std::string& path,
-                       const ScenarioRequest& request, const std::vector<std::string>& inputs) try {
-  return load_request(registry, path, request, inputs);
+                       const ScenarioRequest& request, const std::vector<std::string>& inputs,
+                       const Warn& warn) try {
+  return load_request(registry, path, request, inputs, warn);
 } catch (const InputError&) {
   if (!token.rules.are_old()) throw;
-  return load_request(registry, path, with_rules(request, token.rules), inputs);
+  return load_request(registry, path, with_rules(request, token.rules), inputs, warn);
 }
 
 }  // namespace
@@ -158,7 +161,8 @@ const Protocol* whole_system_called(const Registry& registry, const std::string&
 
 std::vector<CampaignScenario> further_scenarios(const Registry& registry, const std::string& word,
                                                 const ScenarioRequest& request,
-                                                const Scenario& main, bool has_inputs) {
+                                                const Scenario& main, bool has_inputs,
+                                                const Warn& warn) {
   const Protocol* protocol = whole_system_called(registry, word);
   if (protocol == nullptr) return {};
   const auto [files, text] = find_named_scenario(registry, word);
@@ -167,7 +171,7 @@ std::vector<CampaignScenario> further_scenarios(const Registry& registry, const 
   const RequestedChange change = is_swarm && !has_inputs && main.expect.verdict == Verdict::pass
                                      ? requested_change(request, main, registry)
                                      : RequestedChange::scenario;
-  SystemSwarms swarms(registry, word, request, main);
+  SystemSwarms swarms(registry, word, request, main, warn);
   std::vector<ScenarioCandidate> unfit;
   for (const std::string& file : files) {
     const ScenarioCandidate swarm = swarm_candidate(file);
@@ -185,9 +189,10 @@ std::vector<CampaignScenario> further_scenarios(const Registry& registry, const 
 }
 
 Scenario load_for_seed(const Registry& registry, const std::string& path, ScenarioRequest request,
-                       const std::vector<std::string>& inputs, const std::string& seed) {
+                       const std::vector<std::string>& inputs, const std::string& seed,
+                       const Warn& warn) {
   if (!is_seed_token(seed)) {
-    Scenario out = load_request(registry, path, request, inputs);
+    Scenario out = load_request(registry, path, request, inputs, warn);
     disturb_every_seed(out, registry);
     return out;
   }
@@ -196,16 +201,16 @@ Scenario load_for_seed(const Registry& registry, const std::string& path, Scenar
   const SeedToken token = read_seed_token(seed);
   if (auto replaced = replaced_scenario_of(token, registry, path, request))
     return std::move(*replaced);
-  Scenario main = load_main_for(token, registry, path, request, inputs);
+  Scenario main = load_main_for(token, registry, path, request, inputs, warn);
   const Value* network = main.tree.find("network");
   const bool has_old_links = token.rules.has(quirk::swarms_improve_links) && network != nullptr &&
                              has_value_from_option(*network);
   if (has_old_links && !belongs_to(token, main)) {
     request = with_rules(std::move(request), token.rules);
-    main = load_request(registry, path, request, inputs);
+    main = load_request(registry, path, request, inputs, warn);
   }
   if (!inputs.empty() || belongs_to(token, main)) return main;
-  for (CampaignScenario& each : further_scenarios(registry, path, request, main)) {
+  for (CampaignScenario& each : further_scenarios(registry, path, request, main, false, warn)) {
     if (each.has_options == changes_scenario(request) && belongs_to(token, each.scenario))
       return std::move(each.scenario);
   }

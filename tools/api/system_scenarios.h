@@ -6,6 +6,7 @@
 
 #include "sim/explore/campaign/campaign.h"
 #include "sim/scenario/request/request.h"
+#include "tools/files/warnings.h"
 
 namespace ordain::api {
 
@@ -22,10 +23,12 @@ inline bool changes_scenario(const ScenarioRequest& request) {
 // system's protocol and expect a pass. Returns nothing unless the word names a system.
 std::vector<CampaignScenario> further_scenarios(const Registry& registry, const std::string& word,
                                                 const ScenarioRequest& request,
-                                                const Scenario& main, bool has_inputs = false);
+                                                const Scenario& main, bool has_inputs = false,
+                                                const Warn& warn = ignore_warning);
 
 // Loads the scenario for a value of --seed. A token selects among a system's scenarios.
 Scenario load_for_seed(const Registry& registry, const std::string& path, ScenarioRequest request,
-                       const std::vector<std::string>& inputs, const std::string& seed);
+                       const std::vector<std::string>& inputs, const std::string& seed,
+                       const Warn& warn);
 
 }  // namespace ordain::api

@@ -16,7 +16,6 @@
 #include "sim/run/engine_version.h"
 #include "tools/files/program_files.h"
 #include "tools/files/saved_hashes.h"
-#include "tools/files/warnings.h"
 #include "tools/process/file_hash.h"
 
 namespace ordain::api {
@@ -152,7 +151,7 @@ bool TestedProgram::is_upgraded_since(const ProgramHashes& saved, const std::str
 }
 
 void TestedProgram::require_same(const std::string& file, const ProgramHashes& saved,
-                                 std::vector<VerdictReason>& doubts) const {
+                                 std::vector<VerdictReason>& doubts, const Warn& warn) const {
   if (saved.empty()) {
     if (is_bundled_) return;
     doubts.push_back({VerdictRule::limits,
@@ -169,7 +168,7 @@ void TestedProgram::require_same(const std::string& file, const ProgramHashes& s
   const std::set<std::string> changed = changed_names(saved, hashes_, selection_);
   if (changed.empty()) return;
   // A campaign over the bundled protocols continues after an upgrade, and on other platforms.
-  if (is_bundled_) return report_warning(file + ": it has runs from another build of Ordain");
+  if (is_bundled_) return warn({file + ": it has runs from another build of Ordain"});
   std::vector<std::string> names(changed.begin(), changed.end());
   if (names.size() > kMostNamedChanges) {
     names.resize(kMostNamedChanges);

@@ -24,7 +24,7 @@ class TestedProgram {
   // Throws InputError if the runs in `file` tested another program. Files may have moved. Adds to
   // `doubts` if the file does not say which program they tested.
   void require_same(const std::string& file, const ProgramHashes& saved,
-                    std::vector<VerdictReason>& doubts) const;
+                    std::vector<VerdictReason>& doubts, const Warn& warn) const;
   // Returns whether only a user's executable differs, as it must if `engine` is an earlier one.
   bool is_upgraded_since(const ProgramHashes& saved, const std::string& engine) const;
 

@@ -82,7 +82,8 @@ std::vector<ordain::detail::SingleRun> run_single_scenarios(
   std::vector<Scenario> scenarios;
   scenarios.reserve(names.size());
   for (const std::string& name : names)
-    prepare_groups(scenarios.emplace_back(load_request(registry, name, {})), registry);
+    prepare_groups(scenarios.emplace_back(load_request(registry, name, {}, {}, control.warn)),
+                   registry);
   // `run` has no limits, so a tight one for the swarms must not fail a scenario.
   limits.time = std::max(limits.time, WorkerLimits{}.time);
   limits.memory = std::max(limits.memory, WorkerLimits{}.memory);

@@ -39,9 +39,9 @@ CampaignEnd::CampaignEnd(const Job& job, CampaignCommand& command) : job_(job), 
   command.repros.on_final = [&job](SavedFailure& saved) {
     // An undecided run of programs may take minutes to reach its limit again.
     if (job.program.names_programs() && (!saved.failure.is_undecided() || saved.shrunk)) {
-      whole_program().keep_evidence(job.registry, saved, {{interrupted}, true});
+      whole_program().keep_evidence(job.registry, saved, {{interrupted, {}, job.warn}, true});
     } else {
-      report::save_failure_page(job.registry, saved, {interrupted});
+      report::save_failure_page(job.registry, saved, {interrupted, {}, job.warn});
     }
   };
   folder_.emplace(command.repros.folder);  // first, since the JUnit file may be in it
@@ -89,7 +89,7 @@ Report CampaignEnd::report_on(const api::FuzzOutcome& outcome) {
       !interrupted())
     only = *failures[0];
   out.saves.emplace_back([this, &registry, outcome, only](const Document& whole) {
-    report::save_index_of_repros(whole, registry, outcome, command_.repros.folder);
+    report::save_index_of_repros(whole, registry, outcome, command_.repros.folder, job_.warn);
     if (!page_) return;
     if (only) {
       return write_failure_page(whole, registry, *page_, api::load(registry, only->repro),

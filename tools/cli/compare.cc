@@ -225,7 +225,7 @@ std::vector<api::Variant> parse_contenders(const std::vector<std::string>& words
 Report run_comparison(RunJob& job) {
   require_common_faults(job);
   const Stopwatch stopwatch;
-  ProgressDisplay display(job.output.quiet);
+  ProgressDisplay display(job.output.quiet, job.warn);
   std::vector<Conclusion> of_variants;
   api::CompareOutcome outcome = api::compare_in(
       in_jobs(job.jobs), job.registry, job.loaded(),

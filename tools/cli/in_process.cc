@@ -131,7 +131,7 @@ Reported<api::SeedsOutcome> Runner::run_seeds(api::Seeds seeds) const {
 
 Reported<api::FuzzOutcome> Runner::fuzz(const api::FuzzOptions& options) const {
   set_program_name(options_.program);
-  cli::ProgressDisplay display(/*quiet=*/false);
+  cli::ProgressDisplay display(/*quiet=*/false, options.control.warn);
   api::FuzzOptions announced = options;
   announced.control.progress = [&](const api::Progress& now) {
     if (now.unit == api::kShrinkingStage) display.note(now.note + "\n");

@@ -11,6 +11,7 @@
 #include "tools/api/requests.h"
 #include "tools/api/system_scenarios.h"
 #include "tools/cli/scenario_files.h"
+#include "tools/files/path_claims.h"
 #include "tools/files/typed_command.h"
 #include "tools/process/interrupt.h"
 
@@ -84,6 +85,7 @@ int Job::finish() {
   try {
     if (!sets_own_checkpoint_) checkpoint();
     report = execute();
+    report.add(outputs_inside_inputs());
     if (!may_repeat_failure())
       report.add({{"the failure is shown as it was found; when it was repeated or shrunk, " +
                    platform::crash_in_repetition()}});
@@ -102,7 +104,7 @@ void Job::bind(const SavedRuns& saved) {
   if (!program.names_programs()) return;
   catch_all_signals();  // the launcher has a folder to remove
   survive_failed_writes();
-  cluster = bind_programs(program, registry, saved);
+  cluster = bind_programs(program, registry, warn, saved);
   for (const Protocol& protocol : registry.protocols()) {
     if (protocol.launcher == nullptr) continue;
     protocol.launcher->named_by = program.typed();
@@ -111,7 +113,8 @@ void Job::bind(const SavedRuns& saved) {
 }
 
 Scenario Job::load(const ScenarioOptions& source, const std::string& seed) const {
-  Scenario out = api::load_for_seed(registry, source.path, source.request, source.inputs, seed);
+  Scenario out =
+      api::load_for_seed(registry, source.path, source.request, source.inputs, seed, warn);
   printer.warn(warnings_about(out, api::warnings(out)));
   return out;
 }

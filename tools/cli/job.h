@@ -53,6 +53,8 @@ class Job {
   bool runs_earlier_build() const { return cluster && cluster->has_earlier_build; }
 
   Printer& printer;
+  // The receiver for the layers below.
+  const Warn warn = [&to = printer](const Warning& warning) { to.warn({warning}); };
   const OutputOptions& output;
   const ProgramOptions& program;
   const Palette palette = output.palette();

@@ -53,7 +53,7 @@ StateOptions with_output_folder(const Registry& registry, StateOptions options,
 }
 
 Report state_report(const PreparedRun& prepared, const StateOptions& options,
-                    const OutputOptions& output, Conclusion* whole) {
+                    const OutputOptions& output, const Warn& warn, Conclusion* whole) {
   const Scenario& scenario = prepared.scenario;
   std::shared_ptr<const FileImage> before;
   const NodeState state = api::inspect(prepared, options.node, selected_event(options, prepared),
@@ -63,7 +63,7 @@ Report state_report(const PreparedRun& prepared, const StateOptions& options,
     if (!state.folder) {
       throw InputError("--output", Problem{"", options.node + " has no disk", "", "name a server"});
     }
-    export_program_folders({{names.node(state.node), state.folder}}, options.folder);
+    export_program_folders({{names.node(state.node), state.folder}}, options.folder, warn);
   }
   Report out = make_report(output, whole == nullptr ? 0 : static_cast<int>(whole->status()),
                            output.json() ? ""

@@ -35,6 +35,6 @@ void add_state_options(CLI::App& verb, StateOptions& options);
 // Throws InputError where there is no such node or event, and Interrupted. Without --at, it also
 // stores the run's conclusion in `whole`.
 Report state_report(const PreparedRun& prepared, const StateOptions& options,
-                    const OutputOptions& output, Conclusion* whole = nullptr);
+                    const OutputOptions& output, const Warn& warn, Conclusion* whole = nullptr);
 
 }  // namespace ordain::cli

@@ -36,7 +36,7 @@ Prediction::Simulated Prediction::simulate(const Scenario& scenario, uint64_t se
   const Stopwatch stopwatch;
   Simulated out;
   std::vector<Contender> runs;
-  ProgressDisplay display(quiet);
+  ProgressDisplay display(quiet, ignore_warning);
   const api::Control control = display.control();
   const api::Seeds seeds{seed, seed + std::min(kRuns - 1, UINT64_MAX - seed)};
   api::for_each_seed(builtin_registry(), scenario, seeds, control, [&](const PreparedRun& run) {

@@ -38,10 +38,6 @@ Report make_report(const OutputOptions& output, int status, std::string text,
   return out;
 }
 
-Printer::Printer() {
-  set_warning_sink([this](const Warning& warning) { warn({warning}); });
-}
-
 void Printer::begin(const CommandLine& line, const OutputOptions& output) {
   line_ = line;
   output_ = output;

@@ -12,7 +12,7 @@
 #include "tools/cli/options.h"
 #include "tools/cli/reports/json_report.h"
 #include "tools/files/output_file.h"
-#include "tools/files/warning_sink.h"
+#include "tools/files/warnings.h"
 
 namespace ordain::cli {
 
@@ -40,12 +40,8 @@ Report make_report(const OutputOptions& output, Document document, const Members
 Report make_report(const OutputOptions& output, int status, std::string text,
                    const Members& members);
 
-// While it exists, it also receives the warnings of the layers below.
 class Printer {
  public:
-  Printer();
-  ~Printer() { set_warning_sink(nullptr); }
-
   void begin(const CommandLine& line, const OutputOptions& output);
   // Returns the report's status. A command over several files prints a report for each.
   int print(const Report& report);

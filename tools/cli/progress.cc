@@ -75,7 +75,8 @@ void Progress::finish() {
 }
 
 api::Control ProgressDisplay::control() {
-  return {interrupted, [this](const api::Progress& now) {
+  return {interrupted,
+          [this](const api::Progress& now) {
             if (now.unit == api::kShrinkingStage) {
               // Only a user's own protocol can end the process before the report.
               if (!quiet_ && !has_only_bundled_protocols()) note(now.note + "\n");
@@ -88,7 +89,8 @@ api::Control ProgressDisplay::control() {
             }
             latest_ = now;
             progress_->advance(now.done, now.note);
-          }};
+          },
+          warn_};
 }
 
 void ProgressDisplay::note(const std::string& lines) {

@@ -46,7 +46,7 @@ class Stopwatch {
 // Connects a call of the library to the terminal: shows its progress, and stops it on Ctrl-C.
 class ProgressDisplay {
  public:
-  explicit ProgressDisplay(bool quiet) : quiet_(quiet) {}
+  ProgressDisplay(bool quiet, Warn warn) : quiet_(quiet), warn_(std::move(warn)) {}
   ~ProgressDisplay() { finish(); }
   ProgressDisplay(const ProgressDisplay&) = delete;
   ProgressDisplay& operator=(const ProgressDisplay&) = delete;
@@ -57,6 +57,7 @@ class ProgressDisplay {
 
  private:
   bool quiet_;
+  Warn warn_;
   std::string unit_;
   std::optional<Progress> progress_;
   api::Progress latest_;  // repeated while a program runs

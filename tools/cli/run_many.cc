@@ -120,7 +120,7 @@ Report run_many(RunJob& job) {
   const Stopwatch stopwatch;
   const Scenario& scenario = job.loaded();
   const TimeLimit time(job.command.series.time.value_or(Duration{}));
-  ProgressDisplay display(job.output.quiet);
+  ProgressDisplay display(job.output.quiet, job.warn);
   api::SeedsOptions options = job.seeds_options(display);
   uint64_t printed = 0;
   options.on_failure = [&](const api::FailedSeed& failure) {

@@ -119,7 +119,7 @@ Report show_state(const RunJob& job, const PreparedRun& prepared) {
       page(run_document(report_of(job.registry, run), {}));
   }
   Conclusion whole;  // --at gives no verdict, because the rest of the run may hang
-  return state_report(prepared, wanted, job.output, &whole);
+  return state_report(prepared, wanted, job.output, job.warn, &whole);
 }
 
 }  // namespace
@@ -141,7 +141,7 @@ Report report_lost_run(RunJob& job, const api::RunOutcome& run, const Scenario& 
   if (!path.empty()) {
     out.saves.emplace_back([&job, path, repro](const Document&) {
       OutputFile file("--save-repro", path);
-      save_repro_as_found(file, repro.tree, repro.source, job.registry);
+      save_repro_as_found(file, repro.tree, repro.source, job.registry, job.warn);
     });
   }
   job.output_errors.attempt(
@@ -161,7 +161,7 @@ Report run_once(RunJob& job) {
     return report(api::prepare(job.registry, job.loaded(), seed));
   const api::SeededScenario seeded =
       api::resolve_seed(job.registry, job.loaded(), job.command.seed.text,
-                        ProgressDisplay(job.output.quiet).control());
+                        ProgressDisplay(job.output.quiet, job.warn).control());
   if (seeded.lost && !job.command.state.has_moment())
     return report_lost_run(job, *seeded.lost, seeded.scenario);
   return report(api::prepare(job.registry, seeded.scenario));

@@ -11,7 +11,6 @@
 #include "tools/cli/scenario_files.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/program_folder.h"
-#include "tools/files/warnings.h"
 #include "tools/files/write_repro.h"
 #include "tools/process/interrupt.h"
 
@@ -127,7 +126,7 @@ RunOutputs::RunOutputs(const Job& job, const RunOutputOptions& options, const Sc
     try {
       chart_library_ = report::read_chart_library();
     } catch (const InputError& error) {
-      report_warning("--report: the plots are omitted: " + error.problems().front().text());
+      job_.warn({"--report: the plots are omitted: " + error.problems().front().text()});
     }
   }
   // The repro is claimed before the folder is created, and tried afterwards: it may be inside.
@@ -160,11 +159,11 @@ void RunOutputs::write_data(const Scenario& scenario, const RunResult& result, c
     job_.printer.warn(warnings_about(
         scenario, {{"--output", "the run produced no files, so the folder is unchanged", "", ""}}));
   }
-  folder_->write(result.outputs);
+  folder_->write(result.outputs, job_.warn);
 }
 
 void RunOutputs::write_folders(const api::ProgramFolders& folders) const {
-  if (wants_folders()) export_program_folders(folders, program_folders_);
+  if (wants_folders()) export_program_folders(folders, program_folders_, job_.warn);
 }
 
 Save RunOutputs::page_of(const api::RunOutcome& run, const std::string& command,
@@ -230,7 +229,8 @@ void RunOutputs::write_history(const Scenario& scenario, const RunResult& result
 
 void RunOutputs::write_repro(const Scenario& scenario, const RunResult& result,
                              const std::optional<ToldWhy>& why) {
-  save_repro(*repro_, api::repro_tree(scenario, result, why), scenario.source, job_.registry);
+  save_repro(*repro_, api::repro_tree(scenario, result, why), scenario.source, job_.registry,
+             job_.warn);
 }
 
 }  // namespace ordain::cli

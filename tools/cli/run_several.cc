@@ -36,7 +36,7 @@ struct ListedResult {
 
 ListedResult run_listed(const RunJob& job, size_t index) {
   const ListedScenario& listed = job.scenarios[index];
-  ProgressDisplay display(job.output.quiet);
+  ProgressDisplay display(job.output.quiet, job.warn);
   if (!job.command.has_many_seeds()) {
     api::RunOptions options;
     options.keep_history = false;

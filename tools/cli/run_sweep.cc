@@ -164,7 +164,7 @@ Report run_sweep(RunJob& job) {
   options.load = [&](const std::vector<std::string>& more) {
     ScenarioRequest request = source.request;
     request.add_settings(more, "--sweep");
-    return api::load_for_seed(job.registry, source.path, request, source.inputs, "");
+    return api::load_for_seed(job.registry, source.path, request, source.inputs, "", job.warn);
   };
   const bool by_seed = options.keys.empty();
   if (by_seed) {
@@ -173,7 +173,7 @@ Report run_sweep(RunJob& job) {
       job.printer.stream_csv(report::csv_row({std::to_string(seed)}, run));
     };
   }
-  ProgressDisplay display(job.output.quiet || (by_seed && is_terminal(stdout)));
+  ProgressDisplay display(job.output.quiet || (by_seed && is_terminal(stdout)), job.warn);
   options.control = display.control();
   const api::SweepOutcome outcome =
       api::sweep_in(in_jobs(job.jobs), job.registry, job.loaded(), options);

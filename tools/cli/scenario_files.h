@@ -6,7 +6,7 @@
 
 #include "sim/scenario/request/request.h"
 #include "tools/files/scenario_files.h"
-#include "tools/files/warning_sink.h"
+#include "tools/files/warnings.h"
 
 namespace ordain::cli {
 

@@ -29,11 +29,11 @@ struct WholeProgram {
                            const Words& environment, const SavedProgram& saved);
   Protocol (*bind_driver)(const Protocol& program, const std::string& path);
   programs::BoundCluster (*bind_cluster)(const std::string& path, const Words& variables,
-                                         const SavedProgram& saved);
+                                         const SavedProgram& saved, const Warn& warn);
   programs::BoundCluster (*bind_command)(const Words& words, const Words& environment,
-                                         const SavedProgram& saved);
-  void (*validate_lab)(const std::string& path);
-  void (*validate_cluster)(const std::string& path, const Words& variables);
+                                         const SavedProgram& saved, const Warn& warn);
+  void (*validate_lab)(const std::string& path, const Warn& warn);
+  void (*validate_cluster)(const std::string& path, const Words& variables, const Warn& warn);
   decltype(&cli::replay_live) replay_live;
   decltype(&cli::debug_node) debug_node;
   decltype(&programs::with_stack) with_stack;

@@ -53,7 +53,7 @@ RunPrinter::RunPrinter(const Job& job, const Scenario& scenario, const ToldRunOp
           scenario, options.seed_token.empty() ? std::to_string(scenario.seed) : options.seed_token,
           palette_, is_brief_)),
       files_(job, options.files, scenario),
-      display_(options.output.quiet || options.verbose),
+      display_(options.output.quiet || options.verbose, job_.warn),
       summaries_(scenario) {
   if (is_brief_ && !options.changes.empty() && !scenario.about.empty()) {
     const std::string remark = "Options override this description:" + options.changes;

@@ -237,7 +237,7 @@ bool ExploreJob::add_trouble(Report& to, const std::string& saved, const std::st
 
 Report ExploreJob::check_model() {
   const auto on_start = [this](const Scenario& explored) { stream_header(explored); };
-  ProgressDisplay display(output.quiet);
+  ProgressDisplay display(output.quiet, warn);
   const api::ExploreOutcome outcome = api::explore_for_report(
       builtin_registry(), loaded_, {command.all, true, command.repro, on_start, display.control()});
   display.finish();
@@ -259,7 +259,7 @@ Report ExploreJob::check_model() {
 }
 
 Report ExploreJob::vary_story() {
-  ProgressDisplay display(output.quiet);
+  ProgressDisplay display(output.quiet, warn);
   api::ExploreStoryOptions options{{}, {jobs_or_default(command.jobs)}, true, command.repro};
   // The usual number of runs would take hours with programs.
   if (program.names_programs() && command.runs == 0 && !command.time) options.budget.faults = 1;

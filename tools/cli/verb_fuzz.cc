@@ -107,13 +107,13 @@ void FuzzJob::settle_options() {
   api::require_valid(campaign);
   if (!campaign.report.empty() || shard == "0/1") return;
   if (shard.empty() && command.seed.is_random) return;  // each task gets its own seeds
-  if (shard.empty()) return warn_if_launched_in_parallel();
+  if (shard.empty()) return warn_if_launched_in_parallel(warn);
   throw InputError("--shard", Problem{"", "a shard must write a report", "",
                                       "add --report FOLDER/, which `ordain merge` reads"});
 }
 
 api::FuzzOutcome FuzzJob::run() {
-  ProgressDisplay display(output.quiet);
+  ProgressDisplay display(output.quiet, warn);
   api::FuzzOptions options{command.campaign, command.repros, display.control()};
   FailureNotices notices;
   if (program.names_programs() && !output.quiet) {
@@ -238,7 +238,7 @@ FuzzJob::FuzzJob(FuzzCommand& parsed, Printer& to) : JobOf(parsed, to) {
   ready_.emplace();
   catch_interrupts();
   loaded_ = api::load_campaign(registry, command.paths, command.scenario.request,
-                               command.scenario.inputs, command.campaign);
+                               command.scenario.inputs, command.campaign, warn);
   loaded_.has_random_seed = command.seed.is_random;
   sets_own_checkpoint_ = true;  // workers do the search, which may have taken hours
   loaded_.after_search = [this] { checkpoint(); };

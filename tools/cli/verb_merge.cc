@@ -45,9 +45,9 @@ class MergeJob : public JobOf<MergeCommand> {
 
  private:
   Report execute() override {
-    return end_->report_on(
-        api::merge(registry, command.reports,
-                   {command.scenario.inputs, command.jobs, command.repros, {interrupted}}));
+    return end_->report_on(api::merge(
+        registry, command.reports,
+        {command.scenario.inputs, command.jobs, command.repros, {interrupted, {}, warn}}));
   }
 
   std::optional<CampaignEnd> end_;

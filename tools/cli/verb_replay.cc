@@ -164,7 +164,7 @@ api::ReplayOptions ReplayJob::replay_options() const {
   if (command.lenient) out.mode = api::ReplayMode::lenient;
   if (command.strict) out.mode = api::ReplayMode::strict;
   if (command.expect_pass) out.mode = api::ReplayMode::expect_pass;
-  out.run.control.stop = interrupted;
+  out.run.control = {interrupted, {}, warn};
   out.jobs = platform::usable_jobs(WorkerLimits{}.memory);
   out.folder = api::ReproOptions{}.folder;
   out.passed_searches = &command.passed_searches;
@@ -204,7 +204,7 @@ ReplayJob::Replayed ReplayJob::replay(const ToldRunOptions& printing) {
   Replayed out{{{}, {loaded, {}, Names(Groups(), {})}, {}}};
   const auto run = [&] { out.outcome = api::replay(registry, loaded, options); };
   if (program.names_programs() && (printing.output.json() || !printing.output.quiet)) {
-    out.stack = whole_program().with_stack(loaded.seed, run).stack;
+    out.stack = whole_program().with_stack(loaded.seed, run, warn).stack;
   } else {
     run();
   }
@@ -427,7 +427,7 @@ Report ReplayJob::replay_file() {
       output_errors.throw_first();
       if (replayed.page) replayed.page(printer.completed(report_on(replayed)));
     }
-    return state_report(*prepared_, wanted, output);
+    return state_report(*prepared_, wanted, output, warn);
   }
   printing.has_header = !is_lone_command();
   const bool shows_steps = output.json() || !(output.quiet || printing.timeline);

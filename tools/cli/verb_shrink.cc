@@ -78,7 +78,7 @@ ShrinkJob::ShrinkJob(ShrinkCommand& parsed, Printer& to) : JobOf(parsed, to) {
 }
 
 std::optional<api::ShrinkAndSave> ShrinkJob::work() const {
-  ProgressDisplay display(output.quiet);
+  ProgressDisplay display(output.quiet, warn);
   const Duration limit = command.time.value_or(kNoShrinkTimeLimit);
   // The search may add a quarter of its time for its last steps.
   const TimeLimit whole(command.time ? std::min(limit, kNoShrinkTimeLimit) * 5 / 4 : Duration{});

@@ -68,8 +68,9 @@ ValidatedKind validated_kind(const std::string& path) {
 std::string validate_file(const Job& job, const std::string& file, const ScenarioRequest& request,
                           GivenInputs& inputs) {
   if (const ValidatedKind kind = validated_kind(file); kind != ValidatedKind::scenario) {
-    kind == ValidatedKind::lab ? whole_program().validate_lab(file)
-                               : whole_program().validate_cluster(file, job.program.variables);
+    kind == ValidatedKind::lab
+        ? whole_program().validate_lab(file, job.warn)
+        : whole_program().validate_cluster(file, job.program.variables, job.warn);
     return "";
   }
   if (!may_be_scenario_name(file) && explorer::is_lesson(file)) {
@@ -88,8 +89,8 @@ std::string validate_file(const Job& job, const std::string& file, const Scenari
 
 Report validate(Job& job, const ValidateCommand& command) {
   Value files = Value::array();
-  bind_programs(command.program, job.registry);
-  GivenInputs inputs(job.registry, command.scenario.inputs);
+  bind_programs(command.program, job.registry, job.warn);
+  GivenInputs inputs(job.registry, command.scenario.inputs, job.warn);
   int status = 0;
   for (const std::string& file : command.paths) {
     Value problems = Value::array();

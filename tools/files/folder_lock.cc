@@ -11,7 +11,6 @@
 #include <utility>
 
 #include "tools/files/path_claims.h"
-#include "tools/files/warnings.h"
 #include "tools/process/interrupt.h"
 
 namespace ordain {
@@ -37,10 +36,8 @@ FolderLock::FolderLock(const std::filesystem::path& folder)
   constexpr int kPauseMicroseconds = 2000;
   const auto start = std::chrono::steady_clock::now();
   while (is_held_by_another()) {
-    if (std::chrono::steady_clock::now() - start > std::chrono::seconds(interrupted() ? 1 : 60)) {
-      report_warning("another command still holds " + path_.string() + "; writing without it");
+    if (std::chrono::steady_clock::now() - start > std::chrono::seconds(interrupted() ? 1 : 60))
       return;
-    }
     ::usleep(kPauseMicroseconds);
   }
 }

@@ -7,11 +7,10 @@
 #include "sim/base/text_encoding.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/files/read_file.h"
-#include "tools/files/warnings.h"
 
 namespace ordain {
 
-void read_key_file(TreeSetting& setting) {
+void read_key_file(TreeSetting& setting, const Warn& warn) {
   if (!setting.value || !setting.value->starts_with('@')) return;
   const std::string path = setting.value->substr(1);
   const std::string text = read_text_file(path, kMaxKeyFileBytes);
@@ -35,7 +34,7 @@ void read_key_file(TreeSetting& setting) {
     throw InputError(path, Problem{"", "the file is empty", "it must hold one value per line", ""});
   }
   if (count > kMaxValues || list.size() > kMaxFileBytes) {
-    report_warning(path + ": too large to be saved in a repro, report or page");
+    warn({path + ": too large to be saved in a repro, report or page"});
   }
   setting.value = std::move(list);
 }

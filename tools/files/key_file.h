@@ -2,11 +2,12 @@
 #pragma once
 
 #include "sim/scenario/request/setting.h"
+#include "tools/files/warnings.h"
 
 namespace ordain {
 
 // Replaces "@FILE" with the JSON list of the file's lines, trimmed and without the blank ones.
 // Leaves other settings unchanged. Throws InputError for a file with no line or too many.
-void read_key_file(TreeSetting& setting);
+void read_key_file(TreeSetting& setting, const Warn& warn);
 
 }  // namespace ordain

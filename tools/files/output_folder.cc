@@ -15,7 +15,6 @@
 #include "tools/files/own_files.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/sorted_entries.h"
-#include "tools/files/warnings.h"
 #include "tools/process/lies_in.h"
 
 namespace ordain {
@@ -96,10 +95,10 @@ std::vector<fs::path> stale_results_in(const fs::path& folder) {
   return out;
 }
 
-void warn_of_kept_files(const std::vector<fs::path>& files) {
+void warn_of_kept_files(const std::vector<fs::path>& files, const Warn& warn) {
   if (files.empty()) return;
-  report_warning(std::string(kOption) + ": files from an earlier job remain, such as \"" +
-                 files.front().string() + "\"");
+  warn({std::string(kOption) + ": files from an earlier job remain, such as \"" +
+        files.front().string() + "\""});
 }
 
 // A subfolder of parts that this run does not write is either stale or the result of a separate
@@ -128,7 +127,7 @@ OutputFolder::OutputFolder(std::string path) : path_(std::move(path)) {
   const OutputFile tried(kOption, (fs::path(path_) / ".ordain").string());
 }
 
-void OutputFolder::write(const std::map<std::string, Bytes>& files) const {
+void OutputFolder::write(const std::map<std::string, Bytes>& files, const Warn& warn) const {
   if (files.empty()) return;
   const FolderLock lock(path_);  // the parts of two jobs must not mix
   const fs::path root = path_, real_root = resolved_path(root);
@@ -146,9 +145,9 @@ void OutputFolder::write(const std::map<std::string, Bytes>& files) const {
   }
   const fs::path results = root / "results", top = results.parent_path();
   if (folders != std::set{top}) require_no_other_results(root, folders);
-  if (!folders.contains(top)) warn_of_kept_files(job_files_in(top));
+  if (!folders.contains(top)) warn_of_kept_files(job_files_in(top), warn);
   std::vector<fs::path> stale = stale_results_in(results);
-  if (!folders.contains(results)) warn_of_kept_files(std::exchange(stale, {}));
+  if (!folders.contains(results)) warn_of_kept_files(std::exchange(stale, {}), warn);
   for (const fs::path& file : stale) claim_output(kOption, file.string());
   for (const fs::path& folder : folders) {
     const std::vector<fs::path> found = stale_files_in(folder, paths);
@@ -156,9 +155,9 @@ void OutputFolder::write(const std::map<std::string, Bytes>& files) const {
   }
   for (const auto& [name, contents] : files) {
     make_folder((root / name).parent_path());
-    write_own_file(kOption, root / name, contents.view(), Backup::hidden);
+    write_own_file(kOption, root / name, contents.view(), warn, Backup::hidden);
   }
-  for (const fs::path& file : stale) vacate_path(file, Backup::hidden);
+  for (const fs::path& file : stale) vacate_path(file, warn, Backup::hidden);
 }
 
 }  // namespace ordain

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "sim/base/bytes.h"
+#include "tools/files/warnings.h"
 
 namespace ordain {
 
@@ -17,7 +18,7 @@ class OutputFolder {
   explicit OutputFolder(std::string path);
   // Writes the files and removes the parts that an earlier job left beside them. Checks every path
   // before it changes anything; throws InputError.
-  void write(const std::map<std::string, Bytes>& files) const;
+  void write(const std::map<std::string, Bytes>& files, const Warn& warn) const;
 
  private:
   std::string path_;

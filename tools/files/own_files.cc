@@ -14,7 +14,6 @@
 #include "sim/base/text.h"
 #include "tools/files/folder_lock.h"
 #include "tools/files/path_claims.h"
-#include "tools/files/warnings.h"
 #include "tools/process/file_hash.h"
 
 namespace ordain {
@@ -140,20 +139,20 @@ std::string back_up_file(const fs::path& path, Backup kind) {
   return copy_as_backup(path, next) ? next.string() : back_up_file(path, kind);
 }
 
-void report_backup(const std::string& path, const std::string& backup) {
-  report_warning(path + " may have your changes, so it is kept as " + backup);
+Warning backup_warning(const std::string& path, const std::string& backup) {
+  return {path + " may have your changes, so it is kept as " + backup};
 }
 
-void vacate_path(const fs::path& path, Backup kind) {
+void vacate_path(const fs::path& path, const Warn& warn, Backup kind) {
   if (remove_if_own(path)) return;
   const fs::path backup = backups_of(path, kind).second;
   std::error_code error;
   fs::rename(path, backup, error);
   if (error) refuse_without_backup(path, error);
-  report_backup(path, backup);
+  warn(backup_warning(path, backup));
 }
 
-void close_own_file(OutputFile& file, Backup kind) {
+void close_own_file(OutputFile& file, const Warn& warn, Backup kind) {
   std::optional<FolderLock> lock;
   if (const std::string& draft = file.flush(); !draft.empty()) {
     const fs::path target = resolved_path(file.path());
@@ -161,7 +160,7 @@ void close_own_file(OutputFile& file, Backup kind) {
     std::error_code missing;
     if (!fs::is_empty(target, missing) && !missing && !is_own_file(target) &&
         hash_of_file(target) != hash_of_file(draft)) {
-      report_backup(file.path(), back_up_file(file.path(), kind));
+      warn(backup_warning(file.path(), back_up_file(file.path(), kind)));
     }
     put_stamp(draft, target);
   }
@@ -169,10 +168,10 @@ void close_own_file(OutputFile& file, Backup kind) {
 }
 
 void write_own_file(const std::string& option, const fs::path& path, std::string_view text,
-                    Backup kind) {
+                    const Warn& warn, Backup kind) {
   OutputFile file(option, path);
   file.write(text);
-  close_own_file(file, kind);
+  close_own_file(file, warn, kind);
 }
 
 }  // namespace ordain

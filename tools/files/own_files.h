@@ -11,6 +11,7 @@
 #include <string_view>
 
 #include "tools/files/output_file.h"
+#include "tools/files/warnings.h"
 
 namespace ordain {
 
@@ -30,12 +31,13 @@ bool is_backup_name(const std::filesystem::path& path);
 std::string back_up_file(const std::filesystem::path& path, Backup kind = Backup::visible);
 // Returns false if the name `backup` is taken. Throws InputError.
 bool copy_as_backup(const std::filesystem::path& path, const std::filesystem::path& backup);
-void report_backup(const std::string& path, const std::string& backup);
+Warning backup_warning(const std::string& path, const std::string& backup);
 
 // These three keep a file of the user's as a backup, with a warning. They throw InputError.
-void vacate_path(const std::filesystem::path& path, Backup kind = Backup::visible);
-void close_own_file(OutputFile& file, Backup kind = Backup::visible);
+void vacate_path(const std::filesystem::path& path, const Warn& warn,
+                 Backup kind = Backup::visible);
+void close_own_file(OutputFile& file, const Warn& warn, Backup kind = Backup::visible);
 void write_own_file(const std::string& option, const std::filesystem::path& path,
-                    std::string_view text, Backup kind = Backup::visible);
+                    std::string_view text, const Warn& warn, Backup kind = Backup::visible);
 
 }  // namespace ordain

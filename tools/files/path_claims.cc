@@ -17,7 +17,6 @@
 #include "sim/base/text.h"
 #include "sim/explore/campaign/record_file.h"
 #include "tools/files/input_files.h"
-#include "tools/files/warnings.h"
 #include "tools/process/interrupt.h"
 #include "tools/process/lies_in.h"
 
@@ -39,7 +38,6 @@ struct PathClaims {
   std::map<FileId, PathClaim> existing;   // the inputs, and the outputs that exist already
   std::map<fs::path, PathClaim> outputs;  // by resolved path
   std::map<std::pair<fs::path, std::string>, std::string> input_folders;  // with a pattern: name
-  std::set<std::string> warned_options;
   unsigned open_scopes = 0;
 };
 
@@ -134,13 +132,6 @@ std::optional<std::string> input_folder_with(const fs::path& real) {
   return std::nullopt;
 }
 
-void warn_inside_inputs(const PathClaim& output, const fs::path& real) {
-  const std::optional<std::string> folder = input_folder_with(real);
-  if (!folder || !path_claims().warned_options.insert(output.option).second) return;
-  report_warning(output.option + ": \"" + output.path + "\" is in the input folder \"" + *folder +
-                 "\", so the next run will read it");
-}
-
 }  // namespace
 
 PathClaimScope::PathClaimScope() {
@@ -195,7 +186,6 @@ void claim_output(const std::string& option, const std::string& path,
     });
     path_claims().existing[*id] = output;
   }
-  warn_inside_inputs(output, real);
 }
 
 void claim_output_folder(const std::string& option, const std::string& path) {
@@ -212,6 +202,19 @@ void require_outside_inputs(const std::string& option, const fs::path& path) {
                                    "files in \"" + path.parent_path().string() +
                                        "\" would become part of the input \"" + *folder + "\"",
                                    "", "choose a folder outside it"});
+}
+
+Warnings outputs_inside_inputs() {
+  const std::lock_guard lock(path_claims().mutex);
+  Warnings out;
+  std::set<std::string> options;
+  for (const auto& [real, output] : path_claims().outputs) {
+    const std::optional<std::string> folder = input_folder_with(real);
+    if (!folder || output.is_folder || !options.insert(output.option).second) continue;
+    out.push_back({output.option + ": \"" + output.path + "\" is in the input folder \"" + *folder +
+                   "\", so the next run will read it"});
+  }
+  return out;
 }
 
 bool is_claimed(const std::string& path, const std::string& except) {

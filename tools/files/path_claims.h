@@ -9,6 +9,8 @@
 #include <string>
 #include <vector>
 
+#include "tools/files/warnings.h"
+
 namespace ordain {
 
 // The duration of one command. The outermost scope starts without any claims, so that one call of
@@ -35,6 +37,8 @@ void claim_output(const std::string& option, const std::string& path,
 void claim_output_folder(const std::string& option, const std::string& path);
 // Throws if a later run would read the file at `path` as a part of an input folder.
 void require_outside_inputs(const std::string& option, const std::filesystem::path& path);
+// Returns a warning for each option that has claimed such a file.
+Warnings outputs_inside_inputs();
 
 // Whether the file is an input, or the output of an option other than `except`.
 bool is_claimed(const std::string& path, const std::string& except = "");

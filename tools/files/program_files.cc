@@ -11,7 +11,6 @@
 #include "sim/scenario/repro.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/saved_hashes.h"
-#include "tools/files/warnings.h"
 #include "tools/process/lies_in.h"
 
 namespace ordain {
@@ -236,13 +235,13 @@ bool only_system_files_changed(const Scenario& repro, ProgramLauncher& launcher)
          std::all_of(unread.begin(), unread.end(), is_provided);
 }
 
-void warn_of_other_selection(const Scenario& repro, ProgramLauncher& launcher) {
+void warn_of_other_selection(const Scenario& repro, ProgramLauncher& launcher, const Warn& warn) {
   const ProgramSelection now = launcher.selection();
   for (const std::string& text : changed_texts(repro, "/repro/variables", now.variables)) {
-    report_warning("this run was saved with --var " + text);
+    warn({"this run was saved with --var " + text});
   }
   for (const std::string& text : changed_texts(repro, "/repro/versions", now.versions)) {
-    report_warning("this run was saved with the package " + text);
+    warn({"this run was saved with the package " + text});
   }
 }
 

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "sim/scenario/scenario.h"
+#include "tools/files/warnings.h"
 
 namespace ordain {
 
@@ -52,6 +53,6 @@ std::vector<std::string> added_folders(const Scenario& repro, ProgramLauncher& l
 bool only_system_files_changed(const Scenario& repro, ProgramLauncher& launcher);
 
 // Warns of each package and variable that differs from the saved one. A repro selects neither.
-void warn_of_other_selection(const Scenario& repro, ProgramLauncher& launcher);
+void warn_of_other_selection(const Scenario& repro, ProgramLauncher& launcher, const Warn& warn);
 
 }  // namespace ordain

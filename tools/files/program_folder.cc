@@ -14,7 +14,6 @@
 #include "sim/core/volatile_paths.h"
 #include "sim/run/export/event_text.h"
 #include "tools/files/input_files.h"
-#include "tools/files/warnings.h"
 
 namespace ordain {
 namespace {
@@ -115,13 +114,12 @@ std::vector<std::string> write_program_folders(const FoldersByNode& folders, con
   return omitted;
 }
 
-void export_program_folders(const FoldersByNode& folders, const std::string& to) {
+void export_program_folders(const FoldersByNode& folders, const std::string& to, const Warn& warn) {
   const std::vector<std::string> omitted = write_program_folders(folders, to, UINT64_MAX);
-  if (!omitted.empty())
-    report_warning("--output: not written: " + shortened(join(omitted, ", "), 400));
+  if (!omitted.empty()) warn({"--output: not written: " + shortened(join(omitted, ", "), 400)});
   if (std::all_of(folders.begin(), folders.end(),
                   [](const auto& entry) { return entry.second->names.empty(); })) {
-    report_warning("--output: there are no files to export, so the folder is unchanged");
+    warn({"--output: there are no files to export, so the folder is unchanged"});
   }
 }
 

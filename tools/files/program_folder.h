@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/core/file_changes.h"
+#include "tools/files/warnings.h"
 
 namespace ordain {
 
@@ -27,7 +28,7 @@ std::vector<std::string> write_program_folders(const FoldersByNode& folders, con
                                                uint64_t budget, FileNames names = FileNames::real);
 
 // Does the same for --output, without a budget, and warns of the entries that are left out.
-void export_program_folders(const FoldersByNode& folders, const std::string& to);
+void export_program_folders(const FoldersByNode& folders, const std::string& to, const Warn& warn);
 
 // Returns the size of each regular file, by its path.
 std::map<std::string, uint64_t> file_sizes(const FileImage& folder);

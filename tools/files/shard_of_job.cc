@@ -8,7 +8,6 @@
 #include "sim/base/text.h"
 #include "tools/files/launchers.h"
 #include "tools/files/report_folder.h"
-#include "tools/files/warnings.h"
 
 namespace ordain {
 namespace {
@@ -176,7 +175,7 @@ JobShard shard_of_job(const std::string& text, const std::string& report) {
   return place_report({static_cast<uint32_t>(number), static_cast<uint32_t>(of)}, {}, report);
 }
 
-void warn_if_launched_in_parallel() {
+void warn_if_launched_in_parallel(const Warn& warn) {
   std::vector<std::string> variables;
   try {
     for (const Launcher& launcher : find_launchers()) {
@@ -186,9 +185,9 @@ void warn_if_launched_in_parallel() {
     variables = {error.problems().front().message};
   }
   if (variables.empty()) return;
-  report_warning("this is one of several tasks (" + join(variables, ", ") +
-                 ")\ntasks with the same command run the same seeds\nadd --report FOLDER/ to "
-                 "divide the seeds, or --shard 0/1 to run them all");
+  warn({"this is one of several tasks (" + join(variables, ", ") +
+        ")\ntasks with the same command run the same seeds\nadd --report FOLDER/ to "
+        "divide the seeds, or --shard 0/1 to run them all"});
 }
 
 }  // namespace ordain

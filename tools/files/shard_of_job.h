@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "sim/explore/campaign/blocks.h"
+#include "tools/files/warnings.h"
 
 namespace ordain {
 
@@ -19,7 +20,7 @@ struct JobShard {
 // shard is the whole campaign if there are none. `report` is a file or a folder. Throws InputError.
 JobShard shard_of_job(const std::string& text, const std::string& report);
 
-// Prints a warning if a launcher has started several processes, for a campaign without shards.
-void warn_if_launched_in_parallel();
+// Warns if a launcher has started several processes, for a campaign without shards.
+void warn_if_launched_in_parallel(const Warn& warn);
 
 }  // namespace ordain

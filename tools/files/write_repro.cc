@@ -21,7 +21,6 @@
 #include "tools/files/portable_scenario.h"
 #include "tools/files/program_files.h"
 #include "tools/files/read_file.h"
-#include "tools/files/warnings.h"
 #include "tools/process/interrupt.h"
 #include "tools/process/run_deadline.h"
 
@@ -105,11 +104,11 @@ bool is_same_run(const Value& saved, const Value& tree) {
           std::includes(b.begin(), b.end(), a.begin(), a.end()));
 }
 
-void close_repro(OutputFile& file, const Value& tree, const std::string& source) {
+void close_repro(OutputFile& file, const Value& tree, const std::string& source, const Warn& warn) {
   if (file.flush().empty()) return file.close();  // a pipe or a device
   const FolderLock lock(resolved_path(file.path()).parent_path());
   std::error_code none;
-  if (!fs::equivalent(file.path(), source, none)) back_up_other_repro(file.path(), tree);
+  if (!fs::equivalent(file.path(), source, none)) back_up_other_repro(file.path(), tree, warn);
   file.close();
 }
 
@@ -167,39 +166,40 @@ std::string write_repro(OutputFile& file, Value tree, const std::string& source,
   return replayed_text(found, tree, file, registry);
 }
 
-void save_repro(OutputFile& file, Value tree, const std::string& source, const Registry& registry) {
+void save_repro(OutputFile& file, Value tree, const std::string& source, const Registry& registry,
+                const Warn& warn) {
   read_json(write_value_inline(tree), file.path());  // a key file may exceed a scenario's limits
   const Value run = tree;
   const std::string why = write_repro(file, std::move(tree), source, registry);
   if (!why.empty()) throw std::runtime_error(file.path() + " was not saved: " + why);
-  close_repro(file, run, source);
+  close_repro(file, run, source, warn);
 }
 
 std::string save_shrunk_story(const std::string& repro, Value story, const std::string& source,
-                              const Registry& registry) {
+                              const Registry& registry, const Warn& warn) {
   std::error_code none;
   if (!fs::is_regular_file(fs::symlink_status(repro, none))) return "";
   try {
     OutputFile file("the shrunk story", shrunk_story_of(repro));
     require_kind("the shrunk story", file.path(), FileKind::repro);
-    save_repro(file, std::move(story), source, registry);
+    save_repro(file, std::move(story), source, registry, warn);
     return file.path();
   } catch (const InputError& error) {
-    report_warning("the shrunk story is not saved: " + error.problems().front().message);
+    warn({"the shrunk story is not saved: " + error.problems().front().message});
   } catch (const std::runtime_error& error) {
-    report_warning(error.what());
+    warn({error.what()});
   }
   return "";
 }
 
 void save_repro_as_found(OutputFile& file, Value tree, const std::string& source,
-                         const Registry& registry) {
+                         const Registry& registry, const Warn& warn) {
   move_schema(tree, source, file.path());
   if (ProgramLauncher* launcher = launcher_of(registry, tree.find("protocol")->text)) {
     record_program_files(tree, *launcher);
   }
   file.write(portable_text(tree, file.path()));
-  close_repro(file, tree, source);
+  close_repro(file, tree, source, warn);
 }
 
 bool holds_same_run(const std::string& path, const Value& tree) {
@@ -212,9 +212,9 @@ bool holds_shrunk_run(const std::string& path, const Value& tree) {
   return found && is_same_run(*found, tree);
 }
 
-void back_up_other_repro(const std::string& path, const Value& tree) {
+void back_up_other_repro(const std::string& path, const Value& tree, const Warn& warn) {
   if (peek_json(path).keys.empty() || holds_same_run(path, tree)) return;
-  report_warning(path + " held another run, which is kept as " + back_up_file(path));
+  warn({path + " held another run, which is kept as " + back_up_file(path)});
 }
 
 }  // namespace ordain

@@ -9,6 +9,7 @@
 
 #include "sim/scenario/scenario.h"
 #include "tools/files/output_file.h"
+#include "tools/files/warnings.h"
 
 namespace ordain {
 
@@ -41,16 +42,17 @@ std::string write_repro(OutputFile& file, Value tree, const std::string& source,
                         const Registry& registry);
 
 // The same for who has nothing else to keep: throws std::runtime_error where it does not replay.
-void save_repro(OutputFile& file, Value tree, const std::string& source, const Registry& registry);
+void save_repro(OutputFile& file, Value tree, const std::string& source, const Registry& registry,
+                const Warn& warn);
 
 // Saves ShrinkOutcome::shrunk_story beside the repro's file, and returns its path. Returns "" if
 // the repro is no regular file, and after a warning if the story cannot be saved.
 std::string save_shrunk_story(const std::string& repro, Value story, const std::string& source,
-                              const Registry& registry);
+                              const Registry& registry, const Warn& warn);
 
 // Saves the run without replaying it, so that it is safe before a slow replay. Closes the file.
 void save_repro_as_found(OutputFile& file, Value tree, const std::string& source,
-                         const Registry& registry);
+                         const Registry& registry, const Warn& warn);
 
 // Whether the file is a repro of the same run as `tree`, and of the same program.
 bool holds_same_run(const std::string& path, const Value& tree);
@@ -58,6 +60,6 @@ bool holds_same_run(const std::string& path, const Value& tree);
 bool holds_shrunk_run(const std::string& path, const Value& tree);
 
 // If the file is a repro of another run, copies it to PATH.~N~ and warns. Throws InputError.
-void back_up_other_repro(const std::string& path, const Value& tree);
+void back_up_other_repro(const std::string& path, const Value& tree, const Warn& warn);
 
 }  // namespace ordain

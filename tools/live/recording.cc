@@ -54,8 +54,8 @@ TraceEvent taped_event(const Input& input, NodeId node, uint64_t number) {
 PreparedRun load_recorded(const Registry& registry, const std::string& folder,
                           const std::string& engine, const RecordingOptions& options) {
   refuse_newer_engine(folder, engine);
-  return api::prepare(registry,
-                      api::load(registry, recorded_scenario(folder), {{}, options.inputs}));
+  return api::prepare(registry, api::load(registry, recorded_scenario(folder),
+                                          {{}, options.inputs, ignore_warning}));
 }
 
 }  // namespace
@@ -110,7 +110,8 @@ std::vector<NodeId> Recording::nodes() const {
   throw InputError(tape(NodeId(0)), Problem{"", "is missing", "a folder of live --record", ""});
 }
 
-api::NodeState Recording::inspect(const std::string& node, std::optional<uint64_t> at) const {
+api::NodeState Recording::inspect(const std::string& node, std::optional<uint64_t> at,
+                                  const Warn& warn) const {
   api::NodeState state;
   state.node = api::parse_node("--state", node, names_.groups());
   const Played played = play(state.node);
@@ -126,8 +127,8 @@ api::NodeState Recording::inspect(const std::string& node, std::optional<uint64_
                                      "use engine " + engine_ + ", or --verbose for the inputs"});
   }
   if (played.differs && *played.differs <= state.event) {
-    report_warning(difference(state.node, played) +
-                   "; this is the state that the current protocol computes from the inputs");
+    warn({difference(state.node, played) +
+          "; this is the state that the current protocol computes from the inputs"});
   }
   TapeViewer viewer;
   viewer.before = [&](uint64_t number, const Input& input, const Machine& machine) {

@@ -44,7 +44,8 @@ class Recording {
   // Describes where the states differ. Requires played.differs.
   std::string difference(NodeId node, const Played& played) const;
   // Returns the node's state after its input number `at`, by default the last.
-  api::NodeState inspect(const std::string& node, std::optional<uint64_t> at) const;
+  api::NodeState inspect(const std::string& node, std::optional<uint64_t> at,
+                         const Warn& warn) const;
 
  private:
   std::string tape(NodeId node) const { return tape_path(folder_, names_.node(node)); }

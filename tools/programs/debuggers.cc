@@ -15,7 +15,6 @@
 #include "sim/run/export/event_text.h"
 #include "tools/files/debugger_job.h"
 #include "tools/files/typed_command.h"
-#include "tools/files/warnings.h"
 #include "tools/process/search_path.h"
 #include "tools/process/temporary_folder.h"
 
@@ -183,7 +182,7 @@ std::string arguments_for(const DebuggerUse& use, const ReleasedProcess& process
                            "{libraries}", shell_quoted(gdb_library_setting(process)));
 }
 
-std::string default_debugger(const ReleasedProcess& process) {
+std::string default_debugger(const ReleasedProcess& process, const Warn& warn) {
   const Debugger* best = debugger_for(process);
   if (is_installed(best)) return best->name;
   const std::string missing = std::string(best->name) + " is not installed";
@@ -191,7 +190,7 @@ std::string default_debugger(const ReleasedProcess& process) {
   if (!is_installed(&kGdb)) {
     throw InputError("--debug", {"", missing, "", remedy + ", or name another with --debugger"});
   }
-  report_warning(missing + ", so Ordain uses gdb; for this program's language, " + remedy);
+  warn({missing + ", so Ordain uses gdb; for this program's language, " + remedy});
   return kGdb.name;
 }
 
@@ -308,13 +307,13 @@ void require_debugger(const std::string& typed) {
                                "another with --debugger"});
 }
 
-int run_debugger(const std::string& typed, const ReleasedProcess& process) {
+int run_debugger(const std::string& typed, const ReleasedProcess& process, const Warn& warn) {
   const TemporaryFolder folder("debugger");
   return run_in_foreground(
-      session_command(typed.empty() ? default_debugger(process) : typed, process, folder));
+      session_command(typed.empty() ? default_debugger(process, warn) : typed, process, folder));
 }
 
-StackSearch with_stack(uint64_t seed, const std::function<void()>& run) {
+StackSearch with_stack(uint64_t seed, const std::function<void()>& run, const Warn& warn) {
   StackSearch out;
   bool has_tried = false;
   const runner::Inspection inspection([&](const runner::Stop& stop) {
@@ -322,7 +321,7 @@ StackSearch with_stack(uint64_t seed, const std::function<void()>& run) {
     try {
       if (stop.kind == runner::Stop::Kind::limit || has_any_debugger()) out = read_stack(stop);
     } catch (const std::exception& error) {  // it must not change the verdict
-      report_warning("the stack of " + stop.node + " cannot be read: " + error.what());
+      warn({"the stack of " + stop.node + " cannot be read: " + error.what()});
     }
   });
   run();

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/files/warnings.h"
 #include "tools/programs/runner/inspection.h"
 
 namespace ordain::programs {
@@ -19,7 +20,8 @@ void require_debugger(const std::string& typed);
 
 // Runs the value of --debugger, or for "" the debugger for the process's language. Only the command
 // line supplies that value. Returns the exit status. Throws InputError and Interrupted.
-int run_debugger(const std::string& typed, const runner::ReleasedProcess& process);
+int run_debugger(const std::string& typed, const runner::ReleasedProcess& process,
+                 const Warn& warn);
 
 struct NodeStack {
   std::string node;
@@ -41,6 +43,6 @@ struct StackSearch {
 };
 
 // Calls `run`, and seeks the stack of its first program that a signal or a limit ends.
-StackSearch with_stack(uint64_t seed, const std::function<void()>& run);
+StackSearch with_stack(uint64_t seed, const std::function<void()>& run, const Warn& warn);
 
 }  // namespace ordain::programs

@@ -34,12 +34,12 @@ std::vector<std::filesystem::path> evidence_in(const std::filesystem::path& fold
 }
 
 // An earlier command may have saved the same failure.
-void clear_evidence_folder(const std::filesystem::path& folder) {
+void clear_evidence_folder(const std::filesystem::path& folder, const Warn& warn) {
   std::error_code error;
   if (std::filesystem::is_symlink(folder, error)) {
     throw InputError("", Problem{"", "\"" + folder.string() + "\" is a link", "", ""});
   }
-  for (const std::filesystem::path& path : evidence_in(folder)) vacate_path(path);
+  for (const std::filesystem::path& path : evidence_in(folder)) vacate_path(path, warn);
 }
 
 // Collects the evidence from the events of one run.
@@ -55,9 +55,10 @@ class EvidenceRecorder {
     }
   }
 
-  void write(const Registry& registry, const api::RunOutcome& run, const std::string& path) const {
+  void write(const Registry& registry, const api::RunOutcome& run, const std::string& path,
+             const Warn& warn) const {
     const FolderLock lock(std::filesystem::path(path).parent_path());
-    clear_evidence_folder(path);
+    clear_evidence_folder(path, warn);
     ResultsFolder folder(path);
     write_history_file(registry, run, meter_.fault_events(), folder);
     for (const auto& [node, text] : logs_.texts()) folder.append_log(node, text);
@@ -79,9 +80,10 @@ std::optional<NodeStack> keep_evidence(const Registry& registry, api::SavedFailu
                                        const EvidenceOptions& options) {
   std::optional<NodeStack> stack;
   if (saved.repro.empty() || is_lost(saved.failure.first)) return stack;
+  const Warn& warn = options.control.warn;
   try {
     PreparedRun prepared = api::prepare(registry, api::load(registry, saved.repro));
-    saved.last_states = stalled_scripts(prepared, saved.steps);
+    saved.last_states = stalled_scripts(prepared, saved.steps, warn);
     for (api::NodeExcerpt& each : last_states(prepared, saved, options.control))
       saved.last_states.push_back(std::move(each));
     api::RunOutcome run{prepared.scenario, {}, Names(make_cast(prepared.spec))};
@@ -100,16 +102,16 @@ std::optional<NodeStack> keep_evidence(const Registry& registry, api::SavedFailu
     how.keep_record = how.record_messages = true;
     const auto simulate = [&] { run = api::run(registry, prepared, how); };
     if (seeks_stack) {
-      stack = with_stack(saved.failure.first.seed(), simulate).stack;
+      stack = with_stack(saved.failure.first.seed(), simulate, warn).stack;
     } else {
       simulate();
     }
     const std::string path = std::filesystem::path(saved.repro).replace_extension().string();
-    recorder.write(registry, run, path);
+    recorder.write(registry, run, path, warn);
     saved.evidence = path;
     std::vector<report::PageStack> stacks;
     if (stack) stacks.push_back({stack->node, stack->frames});
-    report::save_failure_page(registry, saved, run, std::move(stacks), options.software);
+    report::save_failure_page(registry, saved, run, std::move(stacks), options.software, warn);
   } catch (const InputError& error) {
     if (saved.trouble.empty()) {
       saved.trouble = "the evidence is incomplete: " + error.problems().front().message;

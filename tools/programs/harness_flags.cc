@@ -209,14 +209,14 @@ Nemesis nemesis_of(const TestFlags& flags, Duration time_limit, uint64_t nodes,
           .state = flags.state};
 }
 
-void warn_of_capped_interval(const Nemesis& nemesis) {
+void warn_of_capped_interval(const Nemesis& nemesis, const Warn& warn) {
   if (nemesis.faults.has_only({NemesisKind::none}) || nemesis.interval <= nemesis.time_limit / 2)
     return;
-  report_warning("--nemesis-interval is limited to half of the time limit, " +
-                 format_duration(nemesis.time_limit / 2));
+  warn({"--nemesis-interval is limited to half of the time limit, " +
+        format_duration(nemesis.time_limit / 2)});
 }
 
-Value test_tree(const Protocol& protocol, const TestFlags& flags) {
+Value test_tree(const Protocol& protocol, const TestFlags& flags, const Warn& warn) {
   require_one_of("--workload", flags.workload, names_of(protocol.workloads));
   const std::vector<std::string> names = names_of_nodes(flags, protocol);
   const uint64_t nodes = names.size();
@@ -243,7 +243,8 @@ Value test_tree(const Protocol& protocol, const TestFlags& flags) {
           .with("limits", limits_of(nodes, operations, time_limit));
   if (start.ns > 0) tree.find("clients")->set("start", duration_value(start));
   Nemesis nemesis = nemesis_of(flags, time_limit, nodes);
-  if (flags.nemesis_interval != TestFlags{}.nemesis_interval) warn_of_capped_interval(nemesis);
+  if (flags.nemesis_interval != TestFlags{}.nemesis_interval)
+    warn_of_capped_interval(nemesis, warn);
   nemesis.start = start;
   nemesis.adds_short_partitions = true;
   add_nemesis(tree, nemesis);
@@ -310,7 +311,7 @@ void add_command_faults(Value& tree, Nemesis nemesis, const FaultSelection& type
   add_nemesis(tree, nemesis);
 }
 
-Value cluster_tree(const ClusterDefaults& file, const TestFlags& given) {
+Value cluster_tree(const ClusterDefaults& file, const TestFlags& given, const Warn& warn) {
   const TestFlags flags = with_cluster_defaults(given, file);
   const Duration time_limit = flag_duration("--time-limit", flags.time_limit, "s", milliseconds(1));
   require_one_of("--faults-from", flags.faults_from, {"ready", "boot"});
@@ -350,7 +351,7 @@ Value cluster_tree(const ClusterDefaults& file, const TestFlags& given) {
   tree.set("liveness",
            Value::object().with("bound", duration_value(file.recovery + kRecoveryBound)));
   Nemesis nemesis = nemesis_of(flags, time_limit, file.servers, &file);
-  if (!given.nemesis_interval.empty()) warn_of_capped_interval(nemesis);
+  if (!given.nemesis_interval.empty()) warn_of_capped_interval(nemesis, warn);
   nemesis.start = start;
   if (file.is_lone_command()) {
     const FaultSelection typed(list_words(flags.nemesis), TestSubject::cluster,
@@ -386,10 +387,10 @@ Value within_longest_run(Value tree) {
 }
 
 Scenario load_generated(const Registry& registry, const Value& tree,
-                        const std::vector<std::string>& settings) {
+                        const std::vector<std::string>& settings, const Warn& warn) {
   const std::string text = write_scenario(within_longest_run(tree));
   try {
-    Scenario out = api::load_text(registry, text, {settings});
+    Scenario out = api::load_text(registry, text, {settings, {}, warn});
     out.source = "";
     return out;
   } catch (const InputError& error) {
@@ -443,18 +444,20 @@ bool needs_stored_state(const TestFlags& flags, const ClusterDefaults* file) {
 }
 
 Scenario load_test_scenario(const Registry& registry, const TestFlags& flags,
-                            const std::vector<std::string>& settings) {
-  Scenario out = load_generated(registry, test_tree(*registry.find("maelstrom"), flags), settings);
+                            const std::vector<std::string>& settings, const Warn& warn) {
+  Scenario out =
+      load_generated(registry, test_tree(*registry.find("maelstrom"), flags, warn), settings, warn);
   if (flags.rules.are_old() || !out.rules().are_old()) return out;
   TestFlags older = flags;  // a setting has selected the test of that engine
   older.rules = out.rules();
-  return load_test_scenario(registry, older, settings);
+  return load_test_scenario(registry, older, settings, warn);
 }
 
 Scenario load_cluster_scenario(const Registry& registry, const ClusterDefaults& file,
-                               const TestFlags& flags, const std::vector<std::string>& settings) {
+                               const TestFlags& flags, const std::vector<std::string>& settings,
+                               const Warn& warn) {
   constexpr uint64_t kSeedsPerBoot = 10;
-  Value tree = cluster_tree(file, flags);
+  Value tree = cluster_tree(file, flags, warn);
   Value changed = tree;
   apply_setting_list(changed, resolve_setting_names(parse_settings(settings), tree, registry));
   const bool has_own_faults =
@@ -467,7 +470,7 @@ Scenario load_cluster_scenario(const Registry& registry, const ClusterDefaults& 
       changed.find("clocks") == nullptr && file.job == ClusterDefaults::Job::none) {
     tree.find("config")->set("seeds_per_boot", whole_number(kSeedsPerBoot));
   }
-  Scenario out = load_generated(registry, tree, settings);
+  Scenario out = load_generated(registry, tree, settings, warn);
   if (file.shares_machine) require_worker_faults(out);
   return out;
 }

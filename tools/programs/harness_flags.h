@@ -6,6 +6,7 @@
 
 #include "sim/scenario/faults/named_faults.h"
 #include "sim/scenario/scenario.h"
+#include "tools/files/warnings.h"
 #include "tools/programs/prepared_cluster.h"
 #include "tools/programs/stored_state.h"
 
@@ -52,12 +53,14 @@ FaultSelection selected_faults(const TestFlags& flags, const ClusterDefaults* fi
 bool needs_stored_state(const TestFlags& flags, const ClusterDefaults* file);
 
 // Returns the scenario, with `settings` applied as by --set. Throws InputError, which names the
-// flag.
+// flag. A trial needs no `warn`.
 Scenario load_test_scenario(const Registry& registry, const TestFlags& flags,
-                            const std::vector<std::string>& settings);
+                            const std::vector<std::string>& settings,
+                            const Warn& warn = ignore_warning);
 
 // The same for a cluster file, whose settings replace the flags that are empty.
 Scenario load_cluster_scenario(const Registry& registry, const ClusterDefaults& file,
-                               const TestFlags& flags, const std::vector<std::string>& settings);
+                               const TestFlags& flags, const std::vector<std::string>& settings,
+                               const Warn& warn = ignore_warning);
 
 }  // namespace ordain::programs

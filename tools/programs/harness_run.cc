@@ -191,9 +191,10 @@ TestRun TestRecorder::run(api::RunOptions options, const std::function<void(Test
   api::RunOutcome& outcome = out_.run;
   RunSummary summary;
   try {
-    const auto [stack, missing_debugger] = with_stack(scenario_.seed, [&] {
-      outcome = api::run_summarized(registry_, prepared_, options, summary);
-    });
+    const auto [stack, missing_debugger] = with_stack(
+        scenario_.seed,
+        [&] { outcome = api::run_summarized(registry_, prepared_, options, summary); },
+        options.control.warn);
     if (stack && summary.verdict != Verdict::pass) out_.stacks.push_back(*stack);
     out_.missing_debugger = missing_debugger;
   } catch (const Interrupted&) {

@@ -40,8 +40,8 @@ Scenario load_with_stored_state(TestPlan plan, const Registry& registry,
 }  // namespace
 
 Scenario TestPlan::load(const Registry& registry) const {
-  Scenario out = cluster ? load_cluster_scenario(registry, *cluster, flags, settings)
-                         : load_test_scenario(registry, flags, settings);
+  Scenario out = cluster ? load_cluster_scenario(registry, *cluster, flags, settings, warn)
+                         : load_test_scenario(registry, flags, settings, warn);
   out.seed = seed.value_or(out.seed);
   // A setting that replaces all rules replaces a cluster file's choice of kinds too.
   const bool has_own_rules = out.tree.find("faults")->place.line == 0;
@@ -89,6 +89,7 @@ api::PreparedTest prepare_test(Protocol protocol, TestPlan plan, const api::Test
   if (setup.latency) flags.latency = format_duration(*setup.latency);
   if (setup.clients) flags.concurrency = std::to_string(*setup.clients);
   plan.settings = setup.settings;
+  plan.warn = setup.control.warn;
   api::PreparedTest out;
   out.registry.add(std::move(protocol));
   ResultsFolder no_results("", "");

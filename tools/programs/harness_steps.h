@@ -19,6 +19,7 @@ struct TestPlan {
   std::vector<std::string> settings{};
   std::optional<ClusterDefaults> cluster{};
   std::optional<uint64_t> seed{};
+  Warn warn = ignore_warning;
 
   // Returns the scenario without running anything. Throws InputError.
   Scenario load(const Registry& registry) const;

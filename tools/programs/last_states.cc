@@ -13,7 +13,6 @@
 #include "sim/explore/campaign/execute.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/signature.h"
-#include "tools/files/warnings.h"
 #include "tools/programs/debuggers.h"
 #include "tools/programs/server_errors.h"
 
@@ -118,7 +117,7 @@ std::vector<api::NodeExcerpt> last_states(PreparedRun prepared, const api::Saved
       has_ended = false;  // a destructor calls this listener
     } catch (const std::exception& error) {
       if (!troubles.insert(error.what()).second) return;
-      report_warning("the stacks of " + stop.node + " cannot be read: " + error.what());
+      control.warn({"the stacks of " + stop.node + " cannot be read: " + error.what()});
     }
   });
   ServerErrors errors;

@@ -20,7 +20,6 @@
 #include "tools/files/program_files.h"
 #include "tools/files/saved_hashes.h"
 #include "tools/files/variables.h"
-#include "tools/files/warnings.h"
 #include "tools/process/interrupt.h"
 #include "tools/process/temporary_folder.h"
 #include "tools/programs/isolation.h"
@@ -69,22 +68,36 @@ class NodeFolders {
   pid_t owner_ = getpid();
 };
 
-void warn_of_real_randomness(const std::string& file) {
-  thread_local std::set<std::string> named;
-  if (!named.insert(file).second) return;
-  report_warning(file + " " + runner::processor::kHost.unpatched_file +
-                 "; a seed may therefore not repeat its run");
-}
+// Remembers a file that may have instructions which the runner can neither replace nor trap.
+class RealRandomness {
+ public:
+  void take(const ProgramOutput& output) {
+    if (output.real_randomness.empty()) return;
+    const std::lock_guard lock(mutex_);
+    file_ = output.real_randomness.front();
+  }
+  std::string file() {
+    const std::lock_guard lock(mutex_);
+    return file_;
+  }
+
+ private:
+  std::mutex mutex_;
+  std::string file_;
+};
 
 // A program that keeps the temporary folder alive, and limits the forks that copies of runs make.
 class LaunchedProgram final : public Program, public runner::HasFootprint, public HasScratchCopy {
  public:
-  LaunchedProgram(std::shared_ptr<const NodeFolders> folders, std::unique_ptr<Program> process)
-      : folders_(std::move(folders)), process_(std::move(process)) {}
+  LaunchedProgram(std::shared_ptr<const NodeFolders> folders,
+                  std::shared_ptr<RealRandomness> randomness, std::unique_ptr<Program> process)
+      : folders_(std::move(folders)),
+        randomness_(std::move(randomness)),
+        process_(std::move(process)) {}
 
   ProgramOutput step(const ProgramInput& input) override {
     ProgramOutput output = process_->step(input);
-    for (const std::string& file : output.real_randomness) warn_of_real_randomness(file);
+    randomness_->take(output);
     return output;
   }
   runner::Footprint footprint() override { return runner::footprint_of(*process_); }
@@ -101,11 +114,12 @@ class LaunchedProgram final : public Program, public runner::HasFootprint, publi
   std::unique_ptr<LaunchedProgram> fork() {
     std::unique_ptr<Program> other = process_->copy();
     if (!other) return nullptr;
-    return std::make_unique<LaunchedProgram>(folders_, std::move(other));
+    return std::make_unique<LaunchedProgram>(folders_, randomness_, std::move(other));
   }
 
  private:
   std::shared_ptr<const NodeFolders> folders_;
+  std::shared_ptr<RealRandomness> randomness_;
   std::unique_ptr<Program> process_;
   std::shared_ptr<char> counted_in_;
 };
@@ -185,7 +199,7 @@ class ProcessLauncher final : public ProgramLauncher {
     const ColdStart cold = [&](const ProgramStart& own) { return start_cold(own); };
     const bool is_watched = is_followed(how) || runner::FileCallWatch::is_on();
     Started out = is_watched ? cold(how) : start_from_model(folders_, how, cold);
-    out.program = std::make_unique<LaunchedProgram>(folders_, std::move(out.program));
+    out.program = std::make_unique<LaunchedProgram>(folders_, randomness_, std::move(out.program));
     return out;
   }
 
@@ -195,6 +209,8 @@ class ProcessLauncher final : public ProgramLauncher {
       const auto changed = std::filesystem::last_write_time(path, missing);
       if (missing || changed > created_) return "the file " + path + " changed during the test.";
     }
+    if (const std::string file = randomness_->file(); !file.empty())
+      return file + " " + runner::processor::kHost.unpatched_file + ".";
     if (has_replaced_dates) {
       return "a warm restart kept a value that the start-up derived from the date. Try again with "
              "ORDAIN_COLD_RESTARTS=1.";
@@ -274,12 +290,13 @@ class ProcessLauncher final : public ProgramLauncher {
       append_output(out.output, out.program->step({.now = out.output.wake_at,
                                                    .wall_offset = how.wall_offset,
                                                    .disk_errors = how.disk_errors}));
-      for (const std::string& file : out.output.real_randomness) warn_of_real_randomness(file);
+      randomness_->take(out.output);
     }
     return out;
   }
 
   std::shared_ptr<const NodeFolders> folders_;
+  std::shared_ptr<RealRandomness> randomness_ = std::make_shared<RealRandomness>();
   runner::Command command_;
   CommandOfNode command_of_node_;  // null: all nodes run command_
   ProgramSelection selection_;

@@ -12,6 +12,7 @@ namespace ordain::programs {
 
 // Repeats the shrunk run up to each of its last few stalls and handovers, and returns the Python
 // stacks there. Returns nothing if py-spy is not installed. Throws Interrupted.
-std::vector<api::NodeExcerpt> stalled_scripts(PreparedRun prepared, const NumberedSteps& steps);
+std::vector<api::NodeExcerpt> stalled_scripts(PreparedRun prepared, const NumberedSteps& steps,
+                                              const Warn& warn);
 
 }  // namespace ordain::programs

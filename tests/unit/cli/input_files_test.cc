@@ -85,14 +85,14 @@ TEST_F(Folder, WhatIsTypedMayBeAnywhere) {
 
 TEST_F(Folder, OutputStaysInsideOfItsOwn) {
   const OutputFolder out(folder_.path("new/out"));
-  out.write({{"counts", Bytes("to 2\n")}, {"parts/0", Bytes("be 1\n")}});
+  out.write({{"counts", Bytes("to 2\n")}, {"parts/0", Bytes("be 1\n")}}, ignore_warning);
   EXPECT_EQ(test::read_text(folder_.path("new/out/counts")), "to 2\n");
   EXPECT_EQ(test::read_text(folder_.path("new/out/parts/0")), "be 1\n");
   fs::create_symlink(folder_.path("home"), folder_.path("new/out/home"));
   fs::create_symlink(secret_, folder_.path("new/out/link"));
   for (const std::string& name : {std::string("../x"), std::string("/tmp/x"), std::string("home/x"),
                                   std::string("link"), std::string("a/../../x"), std::string("")}) {
-    EXPECT_THROW(out.write({{name, Bytes("x")}}), InputError) << name;
+    EXPECT_THROW(out.write({{name, Bytes("x")}}, ignore_warning), InputError) << name;
   }
   EXPECT_EQ(test::read_text(secret_), "secret");
   EXPECT_FALSE(fs::exists(folder_.path("home/x")));

@@ -64,6 +64,20 @@ TEST(Library, ALaterCallMayReplaceAFileThatAnEarlierOneRead) {
   }
 }
 
+TEST(Library, AWarningGoesToTheCallersReceiverOrElseToTheHandler) {
+  const char* ambiguous = R"({"name": "a", "protocol": "ping", "nodes": 2,
+                              "faults": [{"drop": 1, "message": "Ping"}]})";
+  std::string handled, received;
+  set_warning_handler([&](const std::string& text) { handled += text; });
+  load_text(builtin_registry(), ambiguous,
+            {.warn = [&](const Warning& warning) { received += warning.text; }});
+  EXPECT_NE(received.find("could mean one message or all"), std::string::npos);
+  EXPECT_EQ(handled, "");
+  load_text(builtin_registry(), ambiguous);
+  EXPECT_EQ(handled, received);
+  set_warning_handler(nullptr);
+}
+
 TEST(Library, AStopGivesThePartialResultOfManyRunsAndThrowsInOne) {
   const Registry& registry = builtin_registry();
   const Scenario scenario = load(registry, test::scenario_path("ping/lossy"));

@@ -103,7 +103,8 @@ TEST_F(SiteTest, TheCourseHasAnEarlierVersionOfALessonButDoesNotListIt) {
 TEST_F(SiteTest, ServesTheCourseThatWritePublishes) {
   EXPECT_EQ(get("/course.html").status, 404) << "the one-file page is not built";
   folder_.file("page/run.html", "<head></head>");
-  publish(folder_.path("page"), folder_.path("scenarios"), folder_.path("course.html"));
+  publish(folder_.path("page"), folder_.path("scenarios"), folder_.path("course.html"),
+          ignore_warning);
   const Reply served = get("/course.html");
   EXPECT_EQ(served.body, test::read_text(folder_.path("course.html")));
   EXPECT_NE(served.body.find("ping/a.json"), std::string::npos);
@@ -267,7 +268,7 @@ TEST_F(SiteTest, PublishesOnlyScenariosLessonsAndTheirDocuments) {
   for (const auto* files : {&shown, &hidden}) {
     for (const auto& [file, text] : *files) folder_.file("scenarios/" + file, text);
   }
-  publish(folder_.path("page"), folder_.path("scenarios"), folder_.path("out"));
+  publish(folder_.path("page"), folder_.path("scenarios"), folder_.path("out"), ignore_warning);
   for (const auto* files : {&shown, &hidden}) {
     for (const auto& [file, text] : *files) {
       EXPECT_EQ(get("/scenarios/" + file).status, files == &shown ? 200 : 404) << file;
@@ -364,7 +365,9 @@ TEST_F(SiteWork, BadQuestionsAreToldWhere) {
 }
 
 TEST_F(SiteTest, CanBeWrittenAsFilesWithTheSameAddresses) {
-  EXPECT_EQ(publish(folder_.path("page"), folder_.path("scenarios"), folder_.path("out")), 1u);
+  EXPECT_EQ(
+      publish(folder_.path("page"), folder_.path("scenarios"), folder_.path("out"), ignore_warning),
+      1u);
   for (const char* file :
        {"index.html", "ordain_core.bin", "scenarios/ping/a.json", "scenarios/index.json"}) {
     EXPECT_EQ(test::read_text(folder_.path("out/" + std::string(file))),
@@ -372,9 +375,11 @@ TEST_F(SiteTest, CanBeWrittenAsFilesWithTheSameAddresses) {
   }
   EXPECT_FALSE(fs::exists(folder_.path("out/scenarios/.git")));
   folder_.file("out/index.html", "mine");
-  publish(folder_.path("page"), folder_.path("scenarios"), folder_.path("out"));  // again
+  publish(folder_.path("page"), folder_.path("scenarios"), folder_.path("out"),
+          ignore_warning);  // again
   EXPECT_EQ(test::read_text(folder_.path("out/index.html.~1~")), "mine");
-  EXPECT_THROW(publish(folder_.path("page"), folder_.path("scenarios"), folder_.path("scenarios")),
+  EXPECT_THROW(publish(folder_.path("page"), folder_.path("scenarios"), folder_.path("scenarios"),
+                       ignore_warning),
                InputError);
 }
 

@@ -19,7 +19,6 @@
 #include "tools/files/key_file.h"
 #include "tools/files/lab_facts.h"
 #include "tools/files/read_file.h"
-#include "tools/files/warnings.h"
 #include "tools/files/write_repro.h"
 
 namespace ordain {
@@ -132,10 +131,11 @@ class GivenInputs::Source : public InputSource {
   SettingList settings_;         // not yet applied: the loader reports their errors first
 };
 
-GivenInputs::GivenInputs(const Registry& registry, std::vector<std::string> typed,
+GivenInputs::GivenInputs(const Registry& registry, std::vector<std::string> typed, Warn warn,
                          Decoding decoding)
     : registry_(registry),
       options_(std::move(typed)),
+      warn_(std::move(warn)),
       decoding_(decoding),
       files_("", {}, decoding) {
   name_inputs("text");
@@ -193,7 +193,7 @@ std::shared_ptr<const Input> GivenInputs::read_with_hash(const std::string& name
 
 Scenario GivenInputs::load_file(const std::string& path, const ScenarioRequest& request) try {
   ScenarioRequest expanded = request;
-  for (TreeSetting& setting : expanded.settings) read_key_file(setting);
+  for (TreeSetting& setting : expanded.settings) read_key_file(setting, warn_);
   const auto trial_of = [this](const ScenarioCandidate& candidate) {
     return [this, candidate](const ScenarioRequest& changed) {
       try {
@@ -211,11 +211,12 @@ Scenario GivenInputs::load_file(const std::string& path, const ScenarioRequest& 
     std::optional<Scenario> loaded;
     try {
       Scenario out = load_candidate(candidate, expanded);
-      if (!warning.empty()) report_warning(warning);
+      if (!warning.empty()) warn_({warning});
       if (candidate.is_plain) {
         const std::string swarm = find_named_scenario(registry_, path).files.front();
-        warn_of_plain_scenario(path, out, expanded, registry_,
-                               trial_of({swarm, "", {{"/reach", "[]"}}}), trial_of(candidate));
+        warn_(plain_scenario_warning(path, out, expanded, registry_,
+                                     trial_of({swarm, "", {{"/reach", "[]"}}}),
+                                     trial_of(candidate)));
       }
       loaded.emplace(std::move(out));
     } catch (const InputError&) {
@@ -277,8 +278,7 @@ Scenario GivenInputs::load_tree(Value tree, const std::string& path,
   } catch (const InputError& error) {
     throw with_typed_name(error, requested_system(tree, request), registry_);
   }
-  if (!warnings.empty() && !is_sweep_point(request))
-    report_warning(InputError(path, warnings).what());
+  if (!warnings.empty() && !is_sweep_point(request)) warn_({InputError(path, warnings).what()});
   return out;
 }
 

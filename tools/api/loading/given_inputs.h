@@ -10,6 +10,7 @@
 #include "sim/base/error.h"
 #include "sim/scenario/request/request.h"
 #include "tools/files/input_files.h"
+#include "tools/files/warnings.h"
 
 namespace ordain {
 
@@ -17,8 +18,9 @@ struct ScenarioCandidate;
 
 class GivenInputs {
  public:
-  // `typed`: the values of --input. Throws InputError for one that is not [NAME=]PATH.
-  GivenInputs(const Registry& registry, std::vector<std::string> typed,
+  // `typed`: the values of --input. Throws InputError for one that is not [NAME=]PATH. A trial or a
+  // repeated load needs no `warn`.
+  GivenInputs(const Registry& registry, std::vector<std::string> typed, Warn warn = ignore_warning,
               Decoding decoding = Decoding::text);
 
   // Reads and loads a scenario file. In a setting, "@FILE" stands for the list of a file's lines.
@@ -46,6 +48,7 @@ class GivenInputs {
   const Registry& registry_;
   std::vector<std::string> options_;  // as typed
   std::vector<std::string> typed_;    // each as NAME=PATH
+  Warn warn_;
   Decoding decoding_;
   InputFiles files_;
   Inputs read_;

@@ -10,7 +10,6 @@
 #include "sim/scenario/swarm/pinned_settings.h"
 #include "tools/api/loading/scenario_candidates.h"
 #include "tools/files/typed_command.h"
-#include "tools/files/warnings.h"
 
 namespace ordain {
 namespace {
@@ -131,9 +130,9 @@ void refuse_unmet_settings(const Scenario& scenario, const ScenarioRequest& requ
   }
 }
 
-void warn_of_plain_scenario(const std::string& word, const Scenario& plain,
-                            const ScenarioRequest& request, const Registry& registry,
-                            const RequestTrial& fits_swarm, const RequestTrial& fits_plain) {
+Warning plain_scenario_warning(const std::string& word, const Scenario& plain,
+                               const ScenarioRequest& request, const Registry& registry,
+                               const RequestTrial& fits_swarm, const RequestTrial& fits_plain) {
   const bool is_ring = lists_ring_members(plain.protocol);
   std::vector<std::string> unfit;
   CommandChange without{"for the usual scenario"};
@@ -150,12 +149,12 @@ void warn_of_plain_scenario(const std::string& word, const Scenario& plain,
   const std::string text = "the usual scenario of " + word + " does not fit " + join(unfit, " ") +
                            ", so Ordain uses a cluster with default settings" +
                            (is_ring && !has_joins ? ", in which no server joins or leaves" : "");
-  if (has_joins || is_swept(request.settings.back())) return report_warning(text);
+  if (has_joins || is_swept(request.settings.back())) return {text};
   const std::string joins = R"(changes=[{"after":"1s","leave":"n2"},{"after":"1s","join":"n2"}])";
   ScenarioRequest with_joins = request;
   with_joins.add_settings({joins});
   const CommandChange rejoining{"to let one leave and join", {}, {{"--set", joins}}};
-  report_warnings({{text, is_ring && fits_plain(with_joins) ? rejoining : without}});
+  return {text, is_ring && fits_plain(with_joins) ? rejoining : without};
 }
 
 }  // namespace ordain

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "sim/scenario/request/request.h"
-#include "tools/files/warning_sink.h"
+#include "tools/files/warnings.h"
 
 namespace ordain {
 
@@ -17,8 +17,8 @@ void refuse_unmet_settings(const Scenario& scenario, const ScenarioRequest& requ
                            const Registry& registry);
 
 // The settings have replaced the main swarm of the system `word` by the generated `plain`.
-void warn_of_plain_scenario(const std::string& word, const Scenario& plain,
-                            const ScenarioRequest& request, const Registry& registry,
-                            const RequestTrial& fits_swarm, const RequestTrial& fits_plain);
+Warning plain_scenario_warning(const std::string& word, const Scenario& plain,
+                               const ScenarioRequest& request, const Registry& registry,
+                               const RequestTrial& fits_swarm, const RequestTrial& fits_plain);
 
 }  // namespace ordain

@@ -5,7 +5,7 @@
 
 #include "sim/check/conclusion/conclusion.h"
 #include "sim/scenario/request/request.h"
-#include "tools/files/warning_sink.h"
+#include "tools/files/warnings.h"
 
 namespace ordain::cli {
 

@@ -140,14 +140,15 @@ std::vector<std::string> with_program_arguments(const CLI::App& verb,
 }
 
 std::optional<programs::ClusterDefaults> bind_programs(const ProgramOptions& options,
-                                                       Registry& registry, const SavedRuns& saved) {
+                                                       Registry& registry, const Warn& warn,
+                                                       const SavedRuns& saved) {
   if (!options.cluster.empty() || options.names_command()) {
     const WholeProgram& whole = whole_program();
     const SavedProgram earlier = read_saved_program(saved);
     programs::BoundCluster bound =
         options.names_command()
-            ? whole.bind_command(options.arguments, options.environment, earlier)
-            : whole.bind_cluster(options.cluster, options.variables, earlier);
+            ? whole.bind_command(options.arguments, options.environment, earlier, warn)
+            : whole.bind_cluster(options.cluster, options.variables, earlier, warn);
     registry.replace(std::move(bound.protocol));
     return std::move(bound.defaults);
   }

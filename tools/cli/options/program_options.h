@@ -9,6 +9,7 @@
 
 #include "sim/scenario/scenario.h"
 #include "tools/files/saved_program.h"
+#include "tools/files/warnings.h"
 #include "tools/programs/prepared_cluster.h"
 
 namespace ordain::cli {
@@ -45,7 +46,7 @@ std::vector<std::string> with_program_arguments(const CLI::App& verb,
 // cluster's scenario fails, because the file names its nodes. The `saved` runs may select an
 // earlier build, with a warning. Throws InputError.
 std::optional<programs::ClusterDefaults> bind_programs(const ProgramOptions& options,
-                                                       Registry& registry,
+                                                       Registry& registry, const Warn& warn,
                                                        const SavedRuns& saved = {});
 
 // Makes a scenario fail to load if it needs a program and the options name none, or the reverse.

@@ -7,7 +7,7 @@
 
 #include "sim/scenario/request/request.h"
 #include "tools/cli/options/command.h"
-#include "tools/files/warning_sink.h"
+#include "tools/files/warnings.h"
 
 namespace ordain::cli {
 

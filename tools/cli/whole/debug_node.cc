@@ -58,7 +58,7 @@ void debug_node(const Job& job, const PreparedRun& prepared, const DebugOptions&
   programs::visit_moment(prepared, moment, [&](const runner::ReleasedProcess& process) {
     job.printer.print({0, moment_lines(moment, job.palette)});
     require_debugger_success(
-        programs::run_debugger(options.command, process),
+        programs::run_debugger(options.command, process, job.warn),
         moment.kind == runner::Stop::Kind::exit
             ? "an interpreter may have shut down by now, so choose an earlier event with --at"
             : nullptr);

@@ -16,8 +16,8 @@ void add_labs_and_sockets(Parser& parser) {
   add_live_verb(parser);
 }
 
-void validate_lab(const std::string& path) {
-  const grader::Lab lab = grader::read_lab(path, builtin_registry());
+void validate_lab(const std::string& path, const Warn& warn) {
+  const grader::Lab lab = grader::read_lab(path, builtin_registry(), warn);
   if (!lab.student_files.empty()) grader::lab_files(lab);
 }
 

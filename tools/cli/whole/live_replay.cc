@@ -34,7 +34,7 @@ Report replay_live(const Job& job, const std::string& folder, const StateOptions
     }
     return {};
   }
-  const NodeState found = recording.inspect(state.node, state.at);
+  const NodeState found = recording.inspect(state.node, state.at, job.warn);
   const Scenario& scenario = recording.scenario();
   const Names& names = recording.names();
   return make_report(job.output, 0, state_text(found, scenario, scenario.seed, names, job.palette),

@@ -10,7 +10,6 @@
 #include "tools/files/lab_facts.h"
 #include "tools/files/read_file.h"
 #include "tools/files/typed_command.h"
-#include "tools/files/warnings.h"
 #include "tools/programs/executable.h"
 #include "tools/programs/grader/driver_program.h"
 #include "tools/programs/grader/lab/lab.h"
@@ -80,7 +79,7 @@ std::string playground_of_workload(const std::string& workload, const Registry& 
 // A new launcher has no process of the old code.
 ProgramBuild bind_again(const ProgramOptions& options) {
   ProgramBuild out{nullptr, "", options_for_jobs(options), builtin_registry()};
-  bind_programs(options, out.registry);
+  bind_programs(options, out.registry, ignore_warning);
   return out;
 }
 
@@ -90,7 +89,7 @@ ProgramBuild build_lab(grader::LabProgram& program, const std::string& driver) {
   ProgramBuild out{workspace, workspace->folder() + "/",
                    options_for_jobs({command.bin, command.arguments, {}, "", {}, driver}),
                    builtin_registry()};
-  bind_programs({}, out.registry);
+  bind_programs({}, out.registry, ignore_warning);
   out.registry.replace(maelstrom::protocol(
       student.launcher, driver.empty() ? nullptr : grader::driver_launcher(driver)));
   return out;
@@ -113,21 +112,21 @@ std::string options_in_commands(ProgramOptions options, const std::optional<grad
 
 }  // namespace
 
-grader::Lab named_lab(const std::string& path) {
-  grader::Lab lab = grader::read_lab(path, builtin_registry());
+grader::Lab named_lab(const std::string& path, const Warn& warn) {
+  grader::Lab lab = grader::read_lab(path, builtin_registry(), warn);
   if (first_test_of_program(lab) != nullptr) return lab;
   throw InputError("--lab", Problem{"", "this lab has no program that a playground can run", "",
                                     lab.has_clusters() ? "use --cluster FILE" : "leave it out"});
 }
 
-std::optional<grader::Lab> lab_in(const std::string& folder) {
+std::optional<grader::Lab> lab_in(const std::string& folder, const Warn& warn) {
   std::error_code ignored;
   if (!std::filesystem::is_regular_file(folder + "/lab.json", ignored)) return std::nullopt;
   try {
-    grader::Lab lab = grader::read_lab(folder, builtin_registry());
+    grader::Lab lab = grader::read_lab(folder, builtin_registry(), warn);
     if (first_test_of_program(lab) != nullptr) return lab;
   } catch (const InputError& error) {
-    report_warning(std::string("the lab's program is not served: ") + error.what());
+    warn({std::string("the lab's program is not served: ") + error.what()});
   }
   return std::nullopt;
 }

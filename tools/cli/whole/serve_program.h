@@ -11,9 +11,9 @@
 namespace ordain::cli {
 
 // Reads the lab of --lab. Throws InputError, also if it has no program that a page can play.
-grader::Lab named_lab(const std::string& path);
+grader::Lab named_lab(const std::string& path, const Warn& warn);
 // Returns the lab in the folder, if there is one with such a program. Warns of an invalid one.
-std::optional<grader::Lab> lab_in(const std::string& folder);
+std::optional<grader::Lab> lab_in(const std::string& folder, const Warn& warn);
 
 // Returns null without --bin and without a lab. `workload` may be empty. Throws InputError.
 std::shared_ptr<explorer::ServedProgram> served_program(ProgramOptions options,

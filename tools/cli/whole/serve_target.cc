@@ -73,7 +73,7 @@ std::string lesson_called(const Registry& registry, const std::string& word) {
 
 }  // namespace
 
-ServeTarget serve_target(const Registry& registry, const std::string& word) {
+ServeTarget serve_target(const Registry& registry, const std::string& word, const Warn& warn) {
   std::error_code error;
   if (word.empty() && fs::is_directory("scenarios", error)) return {"scenarios"};
   if (word.empty() && scenarios_folder().empty()) {
@@ -95,7 +95,8 @@ ServeTarget serve_target(const Registry& registry, const std::string& word) {
   }
   const NamedScenario named = find_named_scenario(registry, word);
   if (named.files.empty() || bundled.empty() || !named.files.front().starts_with(bundled + "/")) {
-    ServeTarget out = single_file_target(registry, keep_piped_scenario(api::load(registry, word)));
+    ServeTarget out = single_file_target(
+        registry, keep_piped_scenario(api::load(registry, word, {.warn = warn})));
     out.is_temporary = true;
     return out;
   }

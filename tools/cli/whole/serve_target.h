@@ -4,6 +4,7 @@
 #include <string>
 
 #include "sim/scenario/protocol.h"
+#include "tools/files/warnings.h"
 
 namespace ordain::cli {
 
@@ -17,6 +18,6 @@ struct ServeTarget {
 
 // `word` is a folder, a scenario file or repro, a system, a bundled lesson or scenario, or empty.
 // Throws InputError for anything else.
-ServeTarget serve_target(const Registry& registry, const std::string& word);
+ServeTarget serve_target(const Registry& registry, const std::string& word, const Warn& warn);
 
 }  // namespace ordain::cli

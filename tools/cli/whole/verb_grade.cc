@@ -118,7 +118,7 @@ Report grade_class(const Job& job, const grader::Lab& lab, const GradeCommand& a
 Report grade(const Job& job, GradeCommand& arguments) {
   const OutputOptions& output = arguments.output;
   grader::GradeOptions& options = arguments.grading;
-  grader::Lab lab = grader::read_lab(arguments.lab, builtin_registry());
+  grader::Lab lab = grader::read_lab(arguments.lab, builtin_registry(), job.warn);
   grader::multiply_budget(lab, arguments.budget_factor);
   const ProgramOptions& program = arguments.program;
   options.program = programs::program_command(program.bin, program.arguments, program.environment);
@@ -126,7 +126,7 @@ Report grade(const Job& job, GradeCommand& arguments) {
   if (arguments.time_limit) options.time_limit = *arguments.time_limit;
   catch_all_signals();  // the launcher has a folder to remove
   survive_failed_writes();
-  ProgressDisplay display(output.quiet);
+  ProgressDisplay display(output.quiet, job.warn);
   options.control = display.control();
   if (!arguments.class_folder.empty()) return grade_class(job, lab, arguments, display);
   std::optional<api::ReproFolder> tried;  // a folder that the user has named must be writable

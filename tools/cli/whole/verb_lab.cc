@@ -73,9 +73,9 @@ Report create_lab(const LabCommand& arguments) {
                         ".\nREADME.md is the handout. To grade your work:\n\n" + commands + "\n");
 }
 
-Report package_lab(const LabCommand& arguments) {
+Report package_lab(const LabCommand& arguments, const Warn& warn) {
   constexpr Duration kLongestGrading = seconds(2'340);  // Gradescope allows 40 minutes
-  grader::Lab lab = grader::read_lab(arguments.name, builtin_registry());
+  grader::Lab lab = grader::read_lab(arguments.name, builtin_registry(), warn);
   grader::multiply_budget(lab, arguments.budget_factor);
   grader::AutograderOptions options;
   options.time_limit = std::min(options.time_limit * lab.budget_factor, kLongestGrading);
@@ -88,7 +88,7 @@ Report package_lab(const LabCommand& arguments) {
   } catch (const InputError&) {  // Gradescope shows no pages; only the staff's own runs use them
     options.page_folder.clear();
   }
-  grader::write_autograder(lab, options);
+  grader::write_autograder(lab, options, warn);
   return lab_report(arguments, Value::object().with("archive", Value::string(options.archive)),
                     "Wrote " + options.archive + ".\n" +
                         wrapped(arguments.output.palette(),
@@ -98,7 +98,7 @@ Report package_lab(const LabCommand& arguments) {
                                     ". It contains the course secret, so do not publish it."));
 }
 
-Report act_on_lab(const Job& /*job*/, const LabCommand& arguments) {
+Report act_on_lab(const Job& job, const LabCommand& arguments) {
   const std::string& action = arguments.action;
   const std::vector<std::string> actions{"list", "new", "package"};
   if (std::count(actions.begin(), actions.end(), action) == 0) {
@@ -115,7 +115,8 @@ Report act_on_lab(const Job& /*job*/, const LabCommand& arguments) {
   if (action == "list") refuse_options(arguments, "NAME --lang --out", reason);
   if (action != "package")
     refuse_options(arguments, "--secret-file --time-limit --budget-factor", reason);
-  return (action == "list" ? list_labs : action == "new" ? create_lab : package_lab)(arguments);
+  if (action == "package") return package_lab(arguments, job.warn);
+  return (action == "list" ? list_labs : create_lab)(arguments);
 }
 
 }  // namespace

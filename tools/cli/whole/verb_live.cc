@@ -219,7 +219,7 @@ LiveJob::LiveJob(LiveCommand& parsed, Printer& to) : JobOf(parsed, to) {
   }
   // The nodes cannot read this process's pipes, so all of them use a copy.
   repeatable_ = source.repeatable(loaded);
-  if (repeatable_.path != source.path) loaded = api::load(registry, repeatable_.path);
+  if (repeatable_.path != source.path) loaded = api::load_request(registry, repeatable_.path, {});
   seed_ = command.seed.value_or(loaded.seed);
   loaded_ = api::prepare(builtin_registry(), loaded, seed_).scenario;
   std::vector<std::string> named;

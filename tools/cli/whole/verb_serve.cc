@@ -45,12 +45,13 @@ struct ServeCommand : Command {
   std::vector<std::string> allowed_hosts;
   std::string lab_folder, workload;
 
-  Report execute(Printer& printer) const;
+  Report execute(const Job& job) const;
 
  private:
-  std::optional<grader::Lab> find_lab(const ServeTarget& served) const;
-  std::shared_ptr<explorer::ServedProgram> choose_program(ServeTarget& served) const;
-  void serve(Printer& printer, const std::string& page, ServeTarget served) const;
+  std::optional<grader::Lab> find_lab(const ServeTarget& served, const Warn& warn) const;
+  std::shared_ptr<explorer::ServedProgram> choose_program(ServeTarget& served,
+                                                          const Warn& warn) const;
+  void serve(const Job& job, const std::string& page, ServeTarget served) const;
 };
 
 bool knows_more_than_the_page() {
@@ -85,19 +86,21 @@ bool simulates_on_server(const std::string& scenarios) {
 }
 
 // A served file never selects a lab, not even by its place: it may come from someone else.
-std::optional<grader::Lab> ServeCommand::find_lab(const ServeTarget& served) const {
-  if (!lab_folder.empty()) return named_lab(lab_folder);
+std::optional<grader::Lab> ServeCommand::find_lab(const ServeTarget& served,
+                                                  const Warn& warn) const {
+  if (!lab_folder.empty()) return named_lab(lab_folder, warn);
   if (!workload.empty() || !program.cluster.empty()) return std::nullopt;
-  if (folder.empty()) return lab_in(".");
+  if (folder.empty()) return lab_in(".", warn);
   if (std::error_code ignored; std::filesystem::exists(folder + "/lab.json", ignored))
-    return lab_in(folder);
+    return lab_in(folder, warn);
   const auto runs_programs = [](const Protocol& protocol) { return protocol.runs_programs; };
-  return has_scenario_of(served.scenarios, runs_programs) ? lab_in(".") : std::nullopt;
+  return has_scenario_of(served.scenarios, runs_programs) ? lab_in(".", warn) : std::nullopt;
 }
 
 // Also makes the program's playground the first page, unless the user has named another.
-std::shared_ptr<explorer::ServedProgram> ServeCommand::choose_program(ServeTarget& served) const {
-  const std::optional<grader::Lab> lab = find_lab(served);
+std::shared_ptr<explorer::ServedProgram> ServeCommand::choose_program(ServeTarget& served,
+                                                                      const Warn& warn) const {
+  const std::optional<grader::Lab> lab = find_lab(served, warn);
   bool opens_playground = !workload.empty();
   if (lab) {
     const std::string own = std::filesystem::path(lab->file(".")).lexically_normal();
@@ -109,13 +112,13 @@ std::shared_ptr<explorer::ServedProgram> ServeCommand::choose_program(ServeTarge
   return served_program(program, lab, workload);
 }
 
-void ServeCommand::serve(Printer& printer, const std::string& page, ServeTarget served) const {
-  const auto own_program = choose_program(served);
+void ServeCommand::serve(const Job& job, const std::string& page, ServeTarget served) const {
+  const auto own_program = choose_program(served, job.warn);
   const std::string& scenarios = served.scenarios;
   Registry registry = builtin_registry();
   explorer::HttpLimits limits;
   const bool runs_program = own_program || program.names_programs();
-  bind_programs(program, registry, {scenarios});
+  bind_programs(program, registry, job.warn, {scenarios});
   if (runs_program) limits.threads = 1;  // only the thread that has started a process can trace it
   const explorer::Access access = explorer::access_of_this_machine(allowed_hosts);
   std::optional<explorer::ResultPages> results;
@@ -154,7 +157,7 @@ void ServeCommand::serve(Printer& printer, const std::string& page, ServeTarget 
     text += "To see the results, open this private address:\n" + server_url(local, server.port()) +
             results->path() + "\n";
   }
-  printer.stream(text);
+  job.printer.stream(text);
   server.run();
   if (!site || !server.busy()) return;
   // A thread that reads or runs a posted scenario cannot be stopped, except with the process.
@@ -163,8 +166,8 @@ void ServeCommand::serve(Printer& printer, const std::string& page, ServeTarget 
   std::_Exit(0);
 }
 
-Report ServeCommand::execute(Printer& printer) const {
-  const ServeTarget served = serve_target(builtin_registry(), folder);
+Report ServeCommand::execute(const Job& job) const {
+  const ServeTarget served = serve_target(builtin_registry(), folder, job.warn);
   std::string page;
   try {
     page = page_folder("serve");
@@ -173,7 +176,7 @@ Report ServeCommand::execute(Printer& printer) const {
   }
   const std::string& scenarios = served.scenarios;
   if (target.empty()) {
-    serve(printer, page, served);
+    serve(job, page, served);
     return {};
   }
   if (program.names_programs()) {
@@ -190,13 +193,13 @@ Report ServeCommand::execute(Printer& printer) const {
                              "use `ordain serve --write` for the built-in protocols",
                              "use `serve` without --write for all protocols"});
   }
-  const size_t files = explorer::publish(page, scenarios, target);
+  const size_t files = explorer::publish(page, scenarios, target, job.warn);
   return {0, "wrote the explorer and " + count(files, "file") + " from " + scenarios + " to " +
                  target + "\n" +
                  (served.fragment.empty() ? "" : "add " + served.fragment + " to its address\n")};
 }
 
-Report serve(const Job& job, const ServeCommand& command) { return command.execute(job.printer); }
+Report serve(const Job& job, const ServeCommand& command) { return command.execute(job); }
 
 }  // namespace
 

@@ -23,9 +23,9 @@ constexpr const char* kFromDiskScript =
     "if (location.protocol === 'file:')\n"
     "  location.replace('course.html' + location.search + location.hash);\n";
 
-void write(const fs::path& path, const std::string& text) {
+void write(const fs::path& path, const std::string& text, const Warn& warn) {
   if (path.has_parent_path()) fs::create_directories(path.parent_path());
-  write_own_file("--write", path, text);
+  write_own_file("--write", path, text, warn);
 }
 
 std::string contents_of(const fs::path& path) {
@@ -52,17 +52,19 @@ bool names_one_file(const fs::path& target) {
   return (extension == ".html" || extension == ".htm") && !fs::is_directory(target);
 }
 
-void write_one_file(const fs::path& page, const Course& course, const fs::path& target) {
+void write_one_file(const fs::path& page, const Course& course, const fs::path& target,
+                    const Warn& warn) {
   if (fs::exists(target) && !(fs::is_regular_file(target) && fs::is_empty(target)) &&
       !(fs::is_regular_file(target) && is_course_page(contents_of(target)))) {
     throw InputError("--write", Problem{"", target.string() + " exists and is not a course", "",
                                         "choose another name, or remove the file"});
   }
   check_complete(course);
-  write(target, course_page(contents_of(page / kEmptyPage), course));
+  write(target, course_page(contents_of(page / kEmptyPage), course), warn);
 }
 
-void write_folder(const fs::path& page, const Course& course, const fs::path& target) {
+void write_folder(const fs::path& page, const Course& course, const fs::path& target,
+                  const Warn& warn) {
   if (fs::exists(target) && !fs::is_empty(target) && !fs::exists(target / kModule)) {
     throw InputError("--write", Problem{"", target.string() + " contains other files",
                                         "a new or empty folder", ""});
@@ -75,18 +77,19 @@ void write_folder(const fs::path& page, const Course& course, const fs::path& ta
     files["from_disk.js"] = kFromDiskScript;
     files["index.html"] = with_in_head(files["index.html"], kFromDiskElement);
   }
-  for (const auto& [file, text] : files) write(target / file, text);
+  for (const auto& [file, text] : files) write(target / file, text, warn);
 }
 
 }  // namespace
 
-size_t publish(const fs::path& page, const fs::path& scenarios, const fs::path& target) {
+size_t publish(const fs::path& page, const fs::path& scenarios, const fs::path& target,
+               const Warn& warn) {
   Shelf shelf(scenarios);
   Course course = read_course(shelf);  // before there are more files, if the target lies inside
   const size_t files = course.files.size();
   list_lessons(course);
   try {
-    (names_one_file(target) ? write_one_file : write_folder)(page, course, target);
+    (names_one_file(target) ? write_one_file : write_folder)(page, course, target, warn);
   } catch (const fs::filesystem_error& trouble) {
     throw InputError("--write", Problem{"", trouble.what(), "", ""});
   }

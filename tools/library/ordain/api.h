@@ -10,8 +10,9 @@
 // outlive the calls that use it.
 //
 // No function prints to stdout, ends the process or handles Ctrl-C. Invalid input throws
-// InputError. Warnings about files go to set_warning_handler(), or else to stderr. Functions that
-// neither read nor write files may be called from several threads at once.
+// InputError. Warnings about files go to the `warn` of a Control or of LoadOptions, by default to
+// set_warning_handler(), or else to stderr. Functions that neither read nor write files may be
+// called from several threads at once.
 #pragma once
 
 #include <ordain/check.h>

@@ -9,6 +9,7 @@
 #include "sim/base/error.h"
 #include "sim/base/interrupted.h"
 #include "sim/check/conclusion/conclusion.h"  // Status, name_of() and Conclusion are public too
+#include "tools/files/warnings.h"
 
 namespace ordain::api {
 
@@ -20,12 +21,13 @@ struct Progress {
   std::string note{};
 };
 
-// Optional callbacks for long work. Both are called on the calling thread.
+// Optional callbacks for long work. The first two are called on the calling thread.
 struct Control {
   // Polled often. If it returns true, a function over many runs returns its partial result, and a
   // function of one run throws Interrupted.
   std::function<bool()> stop{};
   std::function<void(const Progress&)> progress{};
+  Warn warn = pass_to_warning_handler;  // gets each warning as it arises
 
   bool stopped() const { return stop && stop(); }
   void report(const Progress& now) const {

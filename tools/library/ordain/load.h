@@ -15,6 +15,7 @@ namespace ordain::api {
 struct LoadOptions {
   std::vector<std::string> settings{};  // as for --set: "/network/loss=5%"
   std::vector<std::string> inputs{};    // as for --input: "text=books/"
+  Warn warn = pass_to_warning_handler;
 };
 
 // Reads and validates the scenario file at `path`, together with the input files that it names.

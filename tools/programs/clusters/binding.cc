@@ -15,7 +15,6 @@
 #include "tools/files/program_files.h"
 #include "tools/files/saved_hashes.h"
 #include "tools/files/variables.h"
-#include "tools/files/warnings.h"
 #include "tools/programs/binding.h"
 #include "tools/programs/clusters/builds/cache_entry.h"
 #include "tools/programs/clusters/builds/go_tests.h"
@@ -393,23 +392,23 @@ programs::BoundCluster bind_file(const std::shared_ptr<ClusterFile>& file,
 
 programs::BoundCluster bind_cluster(const std::string& path,
                                     const std::vector<std::string>& variables,
-                                    const SavedProgram& saved) {
-  return bind_file(std::make_shared<ClusterFile>(read_cluster_file(path, variables, saved.rules)),
-                   saved);
+                                    const SavedProgram& saved, const Warn& warn) {
+  return bind_file(
+      std::make_shared<ClusterFile>(read_cluster_file(path, variables, saved.rules, warn)), saved);
 }
 
 programs::BoundCluster bind_command(const std::vector<std::string>& words,
                                     const std::vector<std::string>& environment,
-                                    const SavedProgram& saved) {
+                                    const SavedProgram& saved, const Warn& warn) {
   const std::vector<std::string> variables =
       programs::program_command("", {}, environment).environment;
   return bind_file(
-      std::make_shared<ClusterFile>(file_of_command(with_exported_values(words), variables)),
+      std::make_shared<ClusterFile>(file_of_command(with_exported_values(words), variables, warn)),
       saved);
 }
 
-programs::BoundCluster describe_lab_cluster(const std::string& path) {
-  const auto file = std::make_shared<const ClusterFile>(read_cluster_file(path, {}));
+programs::BoundCluster describe_lab_cluster(const std::string& path, const Warn& warn) {
+  const auto file = std::make_shared<const ClusterFile>(read_cluster_file(path, {}, {}, warn));
   if (!file->build_command.empty()) {
     throw mistake_in(file->build_command.front(), *file,
                      {"", "a lab's cluster file has no build", "", R"(use "build" in lab.json)"});
@@ -452,8 +451,9 @@ Protocol bind_lab_cluster(const std::string& path, const LabBinding& how) {
   return cluster::protocol(layout_for_all_engines(file, how.wrap(launcher)));
 }
 
-void check_cluster(const std::string& path, const std::vector<std::string>& variables) {
-  ClusterFile file = read_cluster_file(path, variables);
+void check_cluster(const std::string& path, const std::vector<std::string>& variables,
+                   const Warn& warn) {
+  ClusterFile file = read_cluster_file(path, variables, {}, warn);
   file.build_folder = "/(build)";
   check_placeholders(file);
   if (file.is_lone_command()) require_thread_faults(file);
@@ -476,7 +476,7 @@ void check_cluster(const std::string& path, const std::vector<std::string>& vari
   try {
     if (!fetches) packaged.throw_if_any(file);
   } catch (const InputError& error) {
-    report_warning(error.what());
+    warn({error.what()});
   }
 }
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "tools/files/saved_program.h"
+#include "tools/files/warnings.h"
 #include "tools/programs/launcher.h"
 #include "tools/programs/prepared_cluster.h"
 
@@ -16,16 +17,16 @@ namespace ordain::clusters {
 // InputError.
 programs::BoundCluster bind_cluster(const std::string& path,
                                     const std::vector<std::string>& variables,
-                                    const SavedProgram& saved = {});
+                                    const SavedProgram& saved, const Warn& warn);
 
 // Does the same for a lone command. `environment` has the values of --env.
 programs::BoundCluster bind_command(const std::vector<std::string>& words,
                                     const std::vector<std::string>& environment,
-                                    const SavedProgram& saved);
+                                    const SavedProgram& saved, const Warn& warn);
 
 // Returns a protocol whose scenarios can be read but not run. A lab's cluster file may neither
 // build nor fetch anything, since that would happen as the grader's own user. Throws InputError.
-programs::BoundCluster describe_lab_cluster(const std::string& path);
+programs::BoundCluster describe_lab_cluster(const std::string& path, const Warn& warn);
 
 struct LabBinding {
   std::string servers_folder{}, others_folder{};  // these replace the file's own folder
@@ -36,7 +37,8 @@ Protocol bind_lab_cluster(const std::string& path, const LabBinding& how);  // t
 
 // Checks the file and its programs, but runs nothing, so it skips the programs that the build step
 // makes. A missing program that one of the file's packages may provide is a warning.
-void check_cluster(const std::string& path, const std::vector<std::string>& variables);
+void check_cluster(const std::string& path, const std::vector<std::string>& variables,
+                   const Warn& warn);
 
 // Returns the data of a packet between two nodes, or "" for any other payload.
 std::string packet_data(const Payload& payload);

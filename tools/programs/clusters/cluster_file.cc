@@ -392,14 +392,14 @@ std::string obstacle_to_shared_machine(const ClusterFile& file) {
 }
 
 ClusterFile read_cluster_file(const std::string& path, const std::vector<std::string>& assignments,
-                              EngineRules rules) {
+                              EngineRules rules, const Warn& warn) {
   namespace fs = std::filesystem;
   std::error_code ignored;
   if (fs::is_directory(path, ignored)) {
     for (const char* name : {"cluster.json", "Procfile"}) {
       const fs::path inside = fs::path(path) / name;
       if (fs::exists(inside, ignored))
-        return read_cluster_file(inside.string(), assignments, rules);
+        return read_cluster_file(inside.string(), assignments, rules, warn);
     }
     throw InputError(
         path, Problem{"", "this folder has no cluster.json or Procfile", "",
@@ -409,6 +409,7 @@ ClusterFile read_cluster_file(const std::string& path, const std::vector<std::st
   const fs::path folder = fs::weakly_canonical(
       is_stream(path) ? fs::current_path() : fs::absolute(path).parent_path(), ignored);
   ClusterFile out{path, folder.string()};
+  out.warn = warn;
   out.may_be_lone_command = !rules.has(quirk::lone_job_is_batch_job);
   if (folder.has_filename()) out.defaults.name = folder.filename().string();
   const Value tree = tree_of_file(text, out);
@@ -435,7 +436,7 @@ ClusterFile read_cluster_file(const std::string& path, const std::vector<std::st
 }
 
 ClusterFile file_of_command(const std::vector<std::string>& words,
-                            const std::vector<std::string>& variables) {
+                            const std::vector<std::string>& variables, const Warn& warn) {
   std::error_code error;
   const std::filesystem::path folder = std::filesystem::current_path(error);
   if (error) {
@@ -443,6 +444,7 @@ ClusterFile file_of_command(const std::vector<std::string>& words,
                                  "change to the folder of the test"});
   }
   ClusterFile out{"the command", folder.string()};
+  out.warn = warn;
   out.is_typed_command = true;
   if (folder.has_filename()) out.defaults.name = folder.filename().string();
   std::vector<std::string> all = variables;

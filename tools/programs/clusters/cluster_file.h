@@ -12,6 +12,7 @@
 #include "sim/base/rule_versions.h"
 #include "sim/core/program_limits.h"
 #include "sim/scenario/value.h"
+#include "tools/files/warnings.h"
 #include "tools/programs/prepared_cluster.h"
 #include "tools/programs/runner/files/mounts.h"
 
@@ -137,6 +138,7 @@ struct ClusterFile {
   // Each NAME=VALUE of the command line that may be a secret.
   std::vector<std::string> secrets{};
   std::map<std::string, std::string> unkeyed_hashes{};  // see ProgramSelection
+  Warn warn = ignore_warning;                           // while the file is read and bound
 
   bool is_lone_command() const { return defaults.is_lone_command(); }
 };
@@ -147,12 +149,12 @@ std::string obstacle_to_shared_machine(const ClusterFile& file);
 // `assignments` are the values of --var. Throws InputError with every mistake, except those in
 // placeholders (placeholders.h) and missing programs.
 ClusterFile read_cluster_file(const std::string& path, const std::vector<std::string>& assignments,
-                              EngineRules rules = {});
+                              EngineRules rules = {}, const Warn& warn = ignore_warning);
 
 // Returns the Procfile in the working directory whose only line is `job: WORDS`. Each of
 // `variables` is NAME=VALUE, and so may the first words be. Throws InputError.
 ClusterFile file_of_command(const std::vector<std::string>& words,
-                            const std::vector<std::string>& variables);
+                            const std::vector<std::string>& variables, const Warn& warn);
 
 // Gives each secret of --var its name as its value, between these two texts.
 ClusterFile without_secrets(ClusterFile file, const std::string& before = "{{",

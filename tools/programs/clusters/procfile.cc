@@ -11,7 +11,6 @@
 #include "tools/files/read_file.h"
 #include "tools/files/saved_hashes.h"
 #include "tools/files/variables.h"
-#include "tools/files/warnings.h"
 #include "tools/programs/clusters/dot_env.h"
 #include "tools/programs/clusters/shell_line.h"
 
@@ -102,25 +101,25 @@ DotEnv parse_dot_env_of_0_11(const std::string& text) {
 
 constexpr size_t kMostDotEnvWarnings = 10;  // of each kind
 
-void warn_of_ignored_lines(const DotEnv& parsed) {
+void warn_of_ignored_lines(const DotEnv& parsed, const Warn& warn) {
   const size_t shown = std::min(parsed.ignored.size(), kMostDotEnvWarnings);
   for (size_t i = 0; i < shown; ++i) {
     const auto& [number, reason] = parsed.ignored[i];
-    report_warning(".env:" + std::to_string(number) + ": this line is ignored, because " + reason);
+    warn({".env:" + std::to_string(number) + ": this line is ignored, because " + reason});
   }
-  if (shown < parsed.ignored.size()) report_warning(".env: further lines are ignored");
+  if (shown < parsed.ignored.size()) warn({".env: further lines are ignored"});
 }
 
 // The name after a "$" may be a part of a password, so no warning quotes it.
-void warn_of_references(const DotEnv& parsed) {
+void warn_of_references(const DotEnv& parsed, const Warn& warn) {
   const size_t shown = std::min(parsed.references.size(), kMostDotEnvWarnings);
   for (size_t i = 0; i < shown; ++i) {
     const auto& [number, variable] = parsed.references[i];
-    report_warning(".env:" + std::to_string(number) + ": " + shortened(variable, 60) +
-                   " refers to a variable, which Ordain does not expand; write the value in full, "
-                   "or put it in single quotes to keep the \"$\"");
+    warn({".env:" + std::to_string(number) + ": " + shortened(variable, 60) +
+          " refers to a variable, which Ordain does not expand; write the value in full, "
+          "or put it in single quotes to keep the \"$\""});
   }
-  if (shown < parsed.references.size()) report_warning(".env: further values refer to variables");
+  if (shown < parsed.references.size()) warn({".env: further values refer to variables"});
 }
 
 // Reads the file .env, whose variables every line gets.
@@ -132,8 +131,8 @@ Value read_dot_env(const std::filesystem::path& path, ClusterFile& file) {
   file.hashes["the file .env"] = hash_of_secret(text);
   file.unkeyed_hashes["the file .env"] = hex64(hash_of(text));
   const DotEnv parsed = file.is_of_engine_0_11 ? parse_dot_env_of_0_11(text) : parse_dot_env(text);
-  warn_of_ignored_lines(parsed);
-  warn_of_references(parsed);
+  warn_of_ignored_lines(parsed, file.warn);
+  warn_of_references(parsed, file.warn);
   file.dot_env = parsed.variables;
   for (const auto& [name, value] : parsed.variables) out.set(name, literal_text(value));
   return out;
@@ -156,6 +155,7 @@ class ProcfileTranslator {
  public:
   ProcfileTranslator(std::string path, ClusterFile& file)
       : path_(std::move(path)),
+        warn_(file.warn),
         variables_(file.is_typed_command ? Value::object()
                                          : read_dot_env(file.folder + "/.env", file)),
         is_typed_command_(file.is_typed_command),
@@ -229,9 +229,9 @@ class ProcfileTranslator {
     }
     if (name == "build") return add_build(command, place);
     if (name == "job" && shell->hides_go_test) {
-      report_warning(path_ + ":" + std::to_string(line.number) +
-                     ": this line needs a shell, so Go compiles in every run; write `go test` "
-                     "alone, with patterns in single quotes");
+      warn_({path_ + ":" + std::to_string(line.number) +
+             ": this line needs a shell, so Go compiles in every run; write `go test` "
+             "alone, with patterns in single quotes"});
     }
     Value role = invocation_of(*shell, place);
     if (name != "client" && name != "setup") port_ += kPortsPerLine;
@@ -285,6 +285,7 @@ class ProcfileTranslator {
   }
 
   std::string path_;
+  Warn warn_;
   Value variables_;
   bool is_typed_command_, is_of_engine_0_11_;
   uint64_t port_ = kFirstProcfilePort;

@@ -7,7 +7,6 @@
 #include <sstream>
 
 #include "sim/base/strings.h"
-#include "tools/files/warnings.h"
 #include "tools/process/lies_in.h"
 #include "tools/process/search_path.h"
 #include "tools/programs/clusters/builds/native_command.h"
@@ -112,9 +111,9 @@ void identify_software(ClusterFile& file) {
     require_pinned_program(file, command, node, program);
     const fs::path shim = shim_of_program(file, program);
     if (!shim.empty() && shims.insert(shim.string()).second) {
-      report_warning(shim.string() +
-                     " is a version manager's shim, which slows down every start of a node; "
-                     "put the real program's folder first in PATH");
+      file.warn({shim.string() +
+                 " is a version manager's shim, which slows down every start of a node; "
+                 "put the real program's folder first in PATH"});
     }
     return program;
   };

@@ -9,7 +9,6 @@
 #include "tools/files/file_kinds.h"
 #include "tools/files/own_files.h"
 #include "tools/files/read_file.h"
-#include "tools/files/warnings.h"
 #include "tools/programs/archive_writer.h"
 #include "tools/programs/grader/cluster_tests.h"
 #include "tools/programs/grader/lab/bundled_labs.h"
@@ -44,7 +43,7 @@ std::string packaged_language(const Lab& lab, const AutograderOptions& options) 
                            R"(add "student_files", "build", "run" and "packages" to the lab)"});
 }
 
-std::string packages_for_apt(const Lab& lab, const std::string& name) {
+std::string packages_for_apt(const Lab& lab, const std::string& name, const Warn& warn) {
   std::set<std::string> out(lab.packages.begin(), lab.packages.end());
   for (const Language& each : languages()) {
     const bool is_needed =
@@ -52,7 +51,7 @@ std::string packages_for_apt(const Lab& lab, const std::string& name) {
     if (is_needed) out.insert(each.packages.begin(), each.packages.end());
   }
   if (lab.own_language && lab.own_language->packages.empty() && lab.packages.empty()) {
-    report_warning(R"(the lab has no "packages", so Gradescope's image must have its programs)");
+    warn({R"(the lab has no "packages", so Gradescope's image must have its programs)"});
   }
   return join(std::vector(out.begin(), out.end()), " ");
 }
@@ -124,7 +123,7 @@ std::string zip_archive(const ZipEntries& entries) {
 
 }  // namespace
 
-void write_autograder(const Lab& lab, const AutograderOptions& options) {
+void write_autograder(const Lab& lab, const AutograderOptions& options, const Warn& warn) {
   const std::string secret = read_course_secret(options.secret_file);
   if (secret.empty()) {
     throw InputError("--secret-file",
@@ -136,7 +135,7 @@ void write_autograder(const Lab& lab, const AutograderOptions& options) {
   }
   const int64_t limit = std::max<int64_t>(options.time_limit.ns / seconds(1).ns, 1);
   const std::string language = packaged_language(lab, options);
-  entries["settings"] = {"packages=" + packages_for_apt(lab, language) +
+  entries["settings"] = {"packages=" + packages_for_apt(lab, language, warn) +
                          "\nversions=" + versions_for_setup(lab, language) +
                          "\ntime_limit=" + std::to_string(limit) +
                          "\nbudget_factor=" + std::to_string(lab.budget_factor) + "\n"};
@@ -158,7 +157,7 @@ void write_autograder(const Lab& lab, const AutograderOptions& options) {
   make_private(file.flush());
   make_private(options.archive);  // a replaced file passes on its permissions
   file.write(zip_archive(entries));
-  close_own_file(file);
+  close_own_file(file, warn);
 }
 
 }  // namespace ordain::grader

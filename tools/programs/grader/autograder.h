@@ -5,6 +5,7 @@
 
 #include <string>
 
+#include "tools/files/warnings.h"
 #include "tools/programs/grader/lab/lab.h"
 
 namespace ordain::grader {
@@ -18,6 +19,6 @@ struct AutograderOptions {
 };
 
 // Only its owner can read the archive. Throws InputError.
-void write_autograder(const Lab& lab, const AutograderOptions& options);
+void write_autograder(const Lab& lab, const AutograderOptions& options, const Warn& warn);
 
 }  // namespace ordain::grader

@@ -32,11 +32,12 @@ void add_named_paths(const Value& value, bool counts, std::vector<std::string>& 
 
 }  // namespace
 
-Registry load_cluster_test(const Lab& lab, EngineRules rules, LabTest& test) {
-  programs::BoundCluster cluster = clusters::describe_lab_cluster(lab.file(test.cluster));
+Registry load_cluster_test(const Lab& lab, EngineRules rules, LabTest& test, const Warn& warn) {
+  programs::BoundCluster cluster = clusters::describe_lab_cluster(lab.file(test.cluster), warn);
   Registry out;
   out.add(std::move(cluster.protocol));
-  programs::TestPlan plan{programs::flags_of_cluster_file(), test.settings, cluster.defaults};
+  programs::TestPlan plan{
+      programs::flags_of_cluster_file(), test.settings, cluster.defaults, {}, warn};
   plan.flags.nemesis = test.nemesis;
   plan.flags.rules = rules;
   test.scenario = plan.load(out);

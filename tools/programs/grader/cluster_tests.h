@@ -16,7 +16,7 @@ namespace ordain::grader {
 
 // Sets the test's scenario, and returns a registry that can read it but not run it. Throws
 // InputError.
-Registry load_cluster_test(const Lab& lab, EngineRules rules, LabTest& test);
+Registry load_cluster_test(const Lab& lab, EngineRules rules, LabTest& test, const Warn& warn);
 
 // Moves a cluster test's faults behind the start-up of the student's servers, as `ordain test`
 // does. Returns `loaded` for other tests, and if the servers never become ready.

@@ -8,7 +8,6 @@
 #include "sim/base/strings.h"
 #include "sim/core/node_error.h"
 #include "tools/files/read_file.h"
-#include "tools/files/warnings.h"
 #include "tools/programs/grader/cluster_tests.h"
 #include "tools/programs/grader/driver_program.h"
 #include "tools/programs/grader/feedback/give_feedback.h"
@@ -131,7 +130,7 @@ Marks grade_prepared(const Registry& registry, const Lab& lab, const GradeOption
   std::optional<Registry> with_program;
   if (runs_program && !prepared.instead_of_run) {
     program = start_program(lab, options, prepared.view);
-    if (prepared.built == nullptr) warn_of_version(lab, *program);
+    if (prepared.built == nullptr) warn_of_version(lab, *program, control.warn);
     const auto driver =
         lab.driver ? metered(driver_launcher(lab.file(lab.driver->program)), meter) : nullptr;
     with_program.emplace(registry).replace(
@@ -147,7 +146,7 @@ Marks grade_prepared(const Registry& registry, const Lab& lab, const GradeOption
     marks.isolation_warning =
         isolation_warning(program ? program->why_not_isolated : bound->account().why_not_isolated);
   }
-  if (!marks.isolation_warning.empty()) report_warning(marks.isolation_warning);
+  if (!marks.isolation_warning.empty()) control.warn({marks.isolation_warning});
   const Grading grading{lab,
                         with_program ? *with_program : registry,
                         SecretChoices(secret, lab),
@@ -217,7 +216,8 @@ Marks grade(const Registry& registry, const Lab& lab, const GradeOptions& option
     timed.control = with_time_limit(options);  // the limit includes the build
     const Workspace workspace(options.user, timed.control.stop);
     const Submission submission = arrange_submission(lab, read_upload(lab, {{path}}, workspace));
-    if (submission.language != nullptr) warn_of_version(lab, *submission.language, workspace);
+    if (submission.language != nullptr)
+      warn_of_version(lab, *submission.language, workspace, options.control.warn);
     return grade_submission(registry, lab, timed, submission, workspace);
   }
   if (!path.empty() && !std::filesystem::is_directory(path, ignored)) {

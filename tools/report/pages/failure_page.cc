@@ -9,7 +9,6 @@
 #include "sim/run/export/event_text.h"
 #include "tools/api/run_steps.h"
 #include "tools/files/own_files.h"
-#include "tools/files/warnings.h"
 #include "tools/report/document_html.h"
 #include "tools/report/pages/protocol_summary.h"
 #include "tools/report/pages/state_samples.h"
@@ -159,17 +158,17 @@ bool is_result_page(const std::string& path) {
   return head.find(kResultPageMark) != std::string::npos;
 }
 
-bool save_result_page(const std::string& path, const std::string& text) {
+bool save_result_page(const std::string& path, const std::string& text, const Warn& warn) {
   std::error_code ignored;
   if (exists(std::filesystem::symlink_status(path, ignored)) && !is_result_page(path)) {
-    report_warning("no page is saved as " + path + ", because another file has that name");
+    warn({"no page is saved as " + path + ", because another file has that name"});
     return false;
   }
   try {
-    write_own_file("--out", path, text);
+    write_own_file("--out", path, text, warn);
     return true;
   } catch (const InputError& error) {
-    report_warning(error.what());
+    warn({error.what()});
     return false;
   }
 }
@@ -222,7 +221,7 @@ std::string page_of_run(const Document& document, const Registry& registry,
 
 void save_failure_page(const Registry& registry, const api::SavedFailure& saved,
                        const api::RunOutcome& run, std::vector<PageStack> stacks,
-                       std::string software) {
+                       std::string software, const Warn& warn) {
   RunPage page = describe_saved_run(registry, saved, run);
   if (software.empty()) software = saved_packages(run.scenario);
   if (!software.empty()) page.notes.push_back("Programs: " + software);
@@ -247,7 +246,7 @@ void save_failure_page(const Registry& registry, const api::SavedFailure& saved,
       page.links.push_back({log, folder + "/node-logs/" + log});
     }
   }
-  save_result_page(page_of_failure(saved), run_page_html(page, run));
+  save_result_page(page_of_failure(saved), run_page_html(page, run), warn);
 }
 
 void save_failure_page(const Registry& registry, const api::SavedFailure& saved,
@@ -264,7 +263,7 @@ void save_failure_page(const Registry& registry, const api::SavedFailure& saved,
       page.steps = saved.steps;
       add_failure_details(saved, page);
       add_scenario(registry, scenario, page);
-      save_result_page(page_of_failure(saved), run_page_html(page));
+      save_result_page(page_of_failure(saved), run_page_html(page), control.warn);
       return;
     }
     const PreparedRun prepared = api::prepare(registry, scenario);
@@ -273,9 +272,10 @@ void save_failure_page(const Registry& registry, const api::SavedFailure& saved,
       return describe_saved_run(registry, saved, run);
     };
     save_result_page(page_of_failure(saved),
-                     repeat_for_page(registry, prepared, events, saved.steps, control, describe));
+                     repeat_for_page(registry, prepared, events, saved.steps, control, describe),
+                     control.warn);
   } catch (const InputError& error) {
-    report_warning("no page is saved: " + std::string(error.what()));
+    control.warn({"no page is saved: " + std::string(error.what())});
   }
 }
 

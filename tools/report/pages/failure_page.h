@@ -17,7 +17,7 @@ std::string page_of_failure(const api::SavedFailure& saved);
 bool is_result_page(const std::string& path);
 // Never replaces a file that is not such a page. No result depends on a page, so an error is only a
 // warning. Returns whether the page is saved.
-bool save_result_page(const std::string& path, const std::string& text);
+bool save_result_page(const std::string& path, const std::string& text, const Warn& warn);
 
 // Describes a run by its conclusion and its violation. Requires run.record.
 RunPage describe_run(const api::RunOutcome& run, NumberedSteps steps);
@@ -38,7 +38,7 @@ std::string page_of_run(const Document& document, const Registry& registry,
 // page names the repro's packages.
 void save_failure_page(const Registry& registry, const api::SavedFailure& saved,
                        const api::RunOutcome& run, std::vector<PageStack> stacks,
-                       std::string software);
+                       std::string software, const Warn& warn);
 // Runs the repro for the page. If that run would crash the process or take long, the page has no
 // timeline and no log. Throws Interrupted.
 void save_failure_page(const Registry& registry, const api::SavedFailure& saved,

@@ -168,12 +168,13 @@ std::string index_page(const Document& document, const Registry& registry,
 }
 
 void save_index_of_repros(const Document& document, const Registry& registry,
-                          const api::FuzzOutcome& campaign, const std::string& folder) {
+                          const api::FuzzOutcome& campaign, const std::string& folder,
+                          const Warn& warn) {
   const std::string path = std::filesystem::path(folder) / "index.html";
   const FolderLock lock(folder);  // the page also lists the failures of other commands
   bool is_due = is_result_page(path);
   for (const api::SavedFailure& saved : campaign.failures) is_due |= !saved.repro.empty();
-  if (is_due) save_result_page(path, index_page(document, registry, campaign, folder));
+  if (is_due) save_result_page(path, index_page(document, registry, campaign, folder), warn);
 }
 
 }  // namespace ordain::report

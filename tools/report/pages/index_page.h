@@ -18,6 +18,7 @@ std::string index_page(const Document& document, const Registry& registry,
 // Saves index.html in the folder of a campaign's repros. Without a repro, it only brings an earlier
 // index up to date.
 void save_index_of_repros(const Document& document, const Registry& registry,
-                          const api::FuzzOutcome& campaign, const std::string& folder);
+                          const api::FuzzOutcome& campaign, const std::string& folder,
+                          const Warn& warn);
 
 }  // namespace ordain::report

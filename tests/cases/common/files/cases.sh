@@ -30,6 +30,14 @@ case_output_onto_input() {
   holds "r['verdict'] == 'pass'"
 }
 
+# An output that the next run would read as a part of its input gets a warning, in the JSON too.
+case_output_in_input_folder() {
+  mkdir data
+  echo 'some words' >data/text
+  exits 0 "$ORDAIN" run job_word_count.json --input text=data --trace data/t.ndjson --format json
+  holds "'is in the input folder' in r['warnings'][0]"
+}
+
 # A second job into the same folder leaves no part files of the first, or is refused.
 case_stale_parts() {
   job=(run job_word_count.json --set '/inputs/text/text=a b c d e f g h' --output counts)

@@ -45,7 +45,7 @@ Save TestJob::index_of(const api::FuzzOutcome& campaign) {
   return [this, campaign](const Document& whole) {
     results_->append("index.html", report::index_page(whole, registry, campaign, results_->path()));
     if (repros_.folder != results_->path())
-      report::save_index_of_repros(whole, registry, campaign, repros_.folder);
+      report::save_index_of_repros(whole, registry, campaign, repros_.folder, warn);
   };
 }
 

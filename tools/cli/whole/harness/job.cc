@@ -20,7 +20,6 @@
 #include "tools/cli/reports/command_report.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/whole/harness/software.h"
-#include "tools/files/warnings.h"
 #include "tools/process/run_deadline.h"
 #include "tools/programs/aimed_search.h"
 #include "tools/programs/clusters/environment_trial.h"
@@ -45,7 +44,7 @@ programs::TestPlan bind_test(JobOf<TestCommand>& job) {
   job.bind();
   // It is rounded up, because the build may have just issued a certificate.
   if (command.flags.date == "now") give_date(command, clusters::date_text(std::time(nullptr) + 1));
-  programs::TestPlan out{command.flags, command.settings, job.cluster};
+  programs::TestPlan out{command.flags, command.settings, job.cluster, {}, job.warn};
   if (is_seed_token(command.seed.text) && !command.is_campaign()) {
     const SeedToken token = read_seed_token(command.seed.text);
     out.seed = token.seed;
@@ -66,13 +65,13 @@ Duration run_time_of_test(const std::optional<Duration>& given) {
 
 // The default folder is no reason to refuse a test, unlike one that the user has named.
 std::unique_ptr<programs::ResultsFolder> open_results(const TestCommand& options,
-                                                      const std::string& name) {
+                                                      const std::string& name, const Warn& warn) {
   const std::string store = options.store.empty() ? "store" : options.store;
   try {
     return std::make_unique<programs::ResultsFolder>(options.no_store ? "" : store, name);
   } catch (const InputError& error) {
     if (!options.store.empty()) throw;
-    report_warning("no results are kept: " + error.problems().front().text());
+    warn({"no results are kept: " + error.problems().front().text()});
     return std::make_unique<programs::ResultsFolder>("", name);
   }
 }
@@ -82,10 +81,11 @@ std::unique_ptr<programs::ResultsFolder> open_results(const TestCommand& options
 TestJob::TestJob(TestCommand& parsed, Printer& to)
     : JobOf(parsed, to),
       plan_(bind_test(*this)),
-      results_(open_results(command, scenario_.name)),
+      results_(open_results(command, scenario_.name, warn)),
       report_(is_lone_command() ? std::make_unique<LoneCommandReport>(*this, results_->path())
                                 : std::make_unique<TestReport>(*this, results_->path())),
-      display_(output.quiet || command.log_stderr || command.log_net_send || command.log_net_recv) {
+      display_(output.quiet || command.log_stderr || command.log_net_send || command.log_net_recv,
+               warn) {
   command.settle_repros();
   repros_ = command.repros;
   // The run of a lone command has nothing to remove but its stalls.

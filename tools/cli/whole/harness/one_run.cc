@@ -34,12 +34,12 @@ void TestJob::save_early(programs::TestRun& test) {
   DistinctFailure& failure = test.found.scenarios.front().failures.front();
   try_environment(failure, "");
   failure.first.token = seed_of_test(command, scenario_);
-  api::save_as_found({{run.scenario, ""}}, registry, test.found, repros_);
+  api::save_as_found({{run.scenario, ""}}, registry, test.found, repros_, warn);
   const std::string& named = command.files.repro;
   if (!named.empty() && named_descriptor(named) < 0 && !is_stream(named)) {
     output_errors.attempt([&] {
       OutputFile file("--save-repro", named);
-      save_repro_as_found(file, api::repro_tree(run.scenario, run.result, {}), "", registry);
+      save_repro_as_found(file, api::repro_tree(run.scenario, run.result, {}), "", registry, warn);
     });
   }
   set_deadline(" after a violation of " + run.violation()->property);

@@ -7,7 +7,6 @@
 #include <sstream>
 
 #include "sim/scenario/json_reader.h"
-#include "tools/files/warnings.h"
 #include "tools/programs/clusters/builds/package_cache.h"
 
 namespace ordain::clusters {
@@ -89,9 +88,9 @@ bool are_better_apart(const ClusterFile& file, const std::vector<Package*>& grou
     const std::string alone = version_when_alone(file, *each);
     if (numbers_of_version(alone) <= numbers_of_version(each->version)) continue;
     if (tied.empty()) return true;
-    report_warning("the other packages of conda-forge lower " + each->name + " from " + alone +
-                   " to " + each->version +
-                   "; name the version that you want, or separate it with \" as NAME\"");
+    file.warn({"the other packages of conda-forge lower " + each->name + " from " + alone + " to " +
+               each->version +
+               "; name the version that you want, or separate it with \" as NAME\""});
   }
   return false;
 }
@@ -120,10 +119,11 @@ void fetch_conda_group(ClusterFile& file, const std::vector<Package*>& group,
     fetch_together(file, group);
   } catch (const InputError&) {
     fetch_apart();
-    return report_warning(
-        "the packages of conda-forge could not be fetched together, so each has its own "
-        "environment and cannot use the others' libraries; choose versions that fit, or separate a "
-        "package with \" as NAME\"");
+    return file.warn(
+        {"the packages of conda-forge could not be fetched together, so each has its own "
+         "environment and cannot use the others' libraries; choose versions that fit, or separate "
+         "a "
+         "package with \" as NAME\""});
   }
   // The folders of another operating system have other names.
   if (was_used(group) || std::all_of(group.begin(), group.end(), has_saved_version)) return;

@@ -10,7 +10,6 @@
 #include "sim/base/text.h"
 #include "sim/scenario/scenario.h"
 #include "tools/files/typed_command.h"
-#include "tools/files/warnings.h"
 #include "tools/programs/clusters/commands.h"
 #include "tools/programs/clusters/placeholders.h"
 
@@ -259,7 +258,7 @@ std::string GoTest::read_goflags(const ClusterFile& file) {
                      "remove that flag");
     }
     if (flag && flag->use == GoFlagUse::refused) {
-      report_warning("Ordain starts the tests itself, so it ignores -" + name + " in GOFLAGS");
+      file.warn({"Ordain starts the tests itself, so it ignores -" + name + " in GOFLAGS"});
     }
   }
   const bool has_pattern = std::ranges::any_of(

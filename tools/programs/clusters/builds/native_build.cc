@@ -14,7 +14,6 @@
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "tools/files/saved_hashes.h"
-#include "tools/files/warnings.h"
 #include "tools/files/write_repro.h"
 #include "tools/process/lies_in.h"
 #include "tools/programs/clusters/builds/folder_mirror.h"
@@ -168,8 +167,8 @@ class Builder {
                              ? "to avoid that, move the Procfile to a folder that contains both"
                              : "use relative paths within the project, such as "
                                "`.venv/bin/python -m pip` for `.venv/bin/pip`";
-    report_warning("the build has changed your own file " + name + others +
-                   ", outside its copy of the project; " + advice);
+    file_.warn({"the build has changed your own file " + name + others +
+                ", outside its copy of the project; " + advice});
   }
 
   // Says so if there is a change, which then requires an empty folder.

@@ -7,7 +7,6 @@
 #include "sim/base/strings.h"
 #include "sim/base/utf8.h"
 #include "tools/files/path_claims.h"
-#include "tools/files/warnings.h"
 #include "tools/process/lies_in.h"
 #include "tools/programs/grader/class/course_names.h"
 #include "tools/programs/grader/lab/bundled_labs.h"
@@ -175,7 +174,7 @@ class DownloadReader {
       }
     }
     if (names.empty()) return;
-    report_warning("hidden entries and tables are not graded: " + listed_files(names));
+    options_.control.warn({"hidden entries and tables are not graded: " + listed_files(names)});
   }
 
   void note_problems(FolderListing& listing) const {

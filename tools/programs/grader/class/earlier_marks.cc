@@ -85,10 +85,10 @@ void start_table(ClassTable& table) {
   stamp_as_own(table.path);
 }
 
-void drop_redundant_table(ClassTable& table) {
+void drop_redundant_table(ClassTable& table, const Warn& warn) {
   if (table.earlier.empty()) return;
   if (hash_of_file(table.earlier) == hash_of_file(table.path)) stamp_as_own(table.earlier);
-  if (!is_own_file(table.earlier)) return report_backup(table.path, table.earlier);
+  if (!is_own_file(table.earlier)) return warn(backup_warning(table.path, table.earlier));
   std::set<std::string> lines;
   std::istringstream now(table.csv().substr(kUtf8Mark.size()));
   for (std::string line; std::getline(now, line);) lines.insert(line);
@@ -100,7 +100,7 @@ void drop_redundant_table(ClassTable& table) {
   if (remove_if_own(table.earlier)) table.earlier.clear();
 }
 
-void write_feedback_text(const std::string& path, const std::string& text) {
+void write_feedback_text(const std::string& path, const std::string& text, const Warn& warn) {
   std::error_code ignored;
   bool is_annotated = fs::is_regular_file(path, ignored) && !is_own_file(path);
   std::ifstream saved(is_annotated ? path : "");
@@ -110,7 +110,7 @@ void write_feedback_text(const std::string& path, const std::string& text) {
     while (!is_annotated && std::getline(saved, old)) is_annotated = old.starts_with(line);
   }
   if (!is_annotated || fs::file_size(path, ignored) == text.size())
-    write_own_file("--out", path, text);
+    write_own_file("--out", path, text, warn);
 }
 
 std::vector<std::string> backups_in(const std::string& folder) {

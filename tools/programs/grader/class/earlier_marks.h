@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "tools/files/warnings.h"
 #include "tools/programs/grader/class/class_table.h"
 
 namespace ordain::grader {
@@ -16,10 +17,10 @@ void start_table(ClassTable& table);
 
 // Removes and forgets `table.earlier` if the teacher has not changed it, and the new table has each
 // of its rows with a score.
-void drop_redundant_table(ClassTable& table);
+void drop_redundant_table(ClassTable& table, const Warn& warn);
 
 // Leaves a file as it is if it has this text with the teacher's comments. Throws InputError.
-void write_feedback_text(const std::string& path, const std::string& text);
+void write_feedback_text(const std::string& path, const std::string& text, const Warn& warn);
 
 // Returns the paths under which the teacher's versions of files are kept (own_files.h).
 std::vector<std::string> backups_in(const std::string& folder);

@@ -15,7 +15,6 @@
 #include "tools/files/own_files.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/read_file.h"
-#include "tools/files/warnings.h"
 #include "tools/process/lies_in.h"
 #include "tools/programs/grader/class/class_download.h"
 #include "tools/programs/grader/class/earlier_marks.h"
@@ -126,22 +125,22 @@ class ClassGrader {
     require_no_lesser_grading(lab_, table_.blank, options_.out);
     start_table(table_);
     grade_rows();
-    write_own_file("--out", table_.path, table_.csv());
-    drop_redundant_table(table_);
+    write_own_file("--out", table_.path, table_.csv(), warn_);
+    drop_redundant_table(table_, warn_);
     for (const Language& each : languages_of(lab_)) {
       const auto uses_it = [&](const ClassRow& row) { return row.language == each.name; };
-      if (std::ranges::any_of(table_.rows, uses_it)) warn_of_version(lab_, each, shared_);
+      if (std::ranges::any_of(table_.rows, uses_it)) warn_of_version(lab_, each, shared_, warn_);
     }
     if (gradebook_ && !options_.each.control.stopped()) {
       const fs::path computed = fs::path(options_.out) / kStateFolder / "gradebook";
       const FilledGradebook& filled =
           table_.gradebook.emplace(gradebook_->fill(table_, members_, computed));
-      write_own_file("--out", filled.path, filled.bytes);
+      write_own_file("--out", filled.path, filled.bytes, warn_);
       replace_file(computed, filled.computed);
       if (const size_t selected = table_.blank.tests.size(); selected < lab_.tests.size()) {
-        report_warning("the gradebook's marks count only " + std::to_string(selected) +
-                       " of the lab's " + std::to_string(lab_.tests.size()) +
-                       " tests; for the whole lab, leave out --test and --part");
+        warn_({"the gradebook's marks count only " + std::to_string(selected) + " of the lab's " +
+               std::to_string(lab_.tests.size()) +
+               " tests; for the whole lab, leave out --test and --part"});
       }
     }
     table_.kept = backups_in(options_.out);
@@ -187,10 +186,10 @@ class ClassGrader {
   void enter(size_t number, const WorkResult& result) {
     ClassRow& row = table_.rows[number];
     row.read(read_json(answer_of(row, result), "a worker's result"));
-    if (!row.warning.empty() && !std::exchange(has_warned_, true)) report_warning(row.warning);
+    if (!row.warning.empty() && !std::exchange(has_warned_, true)) warn_({row.warning});
     constexpr size_t kMostUpdates = 50;  // each takes time for all rows
     if (number % (1 + table_.rows.size() / kMostUpdates) == 0) {
-      write_own_file("--out", table_.path, table_.csv());
+      write_own_file("--out", table_.path, table_.csv(), warn_);
     }
     if (options_.on_row) options_.on_row(table_, number);
   }
@@ -204,7 +203,8 @@ class ClassGrader {
     std::error_code ignored;
     fs::remove(state_of(row), ignored);
     remove_own_files(folder_of(row));
-    if (!fs::is_directory(fs::symlink_status(folder_of(row), ignored))) vacate_path(folder_of(row));
+    if (!fs::is_directory(fs::symlink_status(folder_of(row), ignored)))
+      vacate_path(folder_of(row), warn_);
     fs::create_directory(folder_of(row), ignored);
   }
 
@@ -213,8 +213,8 @@ class ClassGrader {
     row.notes = why;
     try {
       forget(row);
-      vacate_path(folder_of(row) / kMarksFile);
-      write_feedback_text(folder_of(row) / kFeedbackFile, "NOT GRADED: " + why + "\n");
+      vacate_path(folder_of(row) / kMarksFile, warn_);
+      write_feedback_text(folder_of(row) / kFeedbackFile, "NOT GRADED: " + why + "\n", warn_);
     } catch (const InputError&) {
       row.notes += "; no feedback could be saved";
     }
@@ -265,18 +265,18 @@ class ClassGrader {
       return row;
     }
     forget(row);
-    add_own_files(folder, without_test_files(lab_, submission.files));
+    add_own_files(folder, without_test_files(lab_, submission.files), warn_);
     each.examples.folder = folder / kFeedbackFolder;
     each.private_paths = {options_.folder, options_.out, options_.gradebook};
     each.for_student = true;
     each.jobs = 1;
-    each.control = {};
+    each.control = {.warn = warn_};
     each.time_limit =
         each.time_limit.value_or(std::min(kSubmissionTime * lab_.budget_factor, kWorkerTime));
     Marks marks = grade_submission(registry_, lab_, each, submission, workspace);
     hold_doubtful_losses(lab_, submission, marks);
-    write_own_file("--out", folder / kMarksFile, options_.marks_json(marks));
-    write_feedback_text(folder / kFeedbackFile, options_.feedback_text(marks));
+    write_own_file("--out", folder / kMarksFile, options_.marks_json(marks), warn_);
+    write_feedback_text(folder / kFeedbackFile, options_.feedback_text(marks), warn_);
     row.set_marks(marks);
     if (submission.language != nullptr) row.language = submission.language->name;
     // A failed build is tried again, since the teacher may have installed a library.
@@ -288,6 +288,7 @@ class ClassGrader {
   const Registry& registry_;
   const Lab& lab_;
   const ClassOptions& options_;
+  const Warn& warn_ = options_.each.control.warn;
   ClassTable table_;
   ClassDownload download_;
   std::optional<Gradebook> gradebook_;

@@ -22,7 +22,6 @@
 #include "tools/files/own_files.h"
 #include "tools/files/program_files.h"
 #include "tools/files/typed_command.h"
-#include "tools/files/warnings.h"
 #include "tools/files/write_repro.h"
 #include "tools/programs/grader/feedback/feedback.h"
 #include "tools/programs/grader/feedback/final_exchange.h"
@@ -130,7 +129,7 @@ void until_stopped(const Grading& grading, const std::function<void()>& runs) {
   } catch (const Interrupted&) {
     return;
   } catch (const RunAborted& error) {
-    if (!grading.control.stopped()) report_warning(error.what());
+    if (!grading.control.stopped()) grading.control.warn({error.what()});
   }
 }
 
@@ -215,9 +214,9 @@ void Examples::finish(const LabTest& test, const Finding& finding, bool may_shri
   try {
     const api::ExaminedFailure examined = api::examine_failure(
         registry, load_scenario(finding.example, test.scenario_file, registry), plan);
-    if (examined.divergence) report_warning(api::difference_text(*examined.divergence));
+    if (examined.divergence) grading_.control.warn({api::difference_text(*examined.divergence)});
   } catch (const RunAborted& error) {
-    if (!grading_.control.stopped()) report_warning(error.what());
+    if (!grading_.control.stopped()) grading_.control.warn({error.what()});
     store.keep_found();
   }
 }
@@ -248,9 +247,9 @@ void Examples::replay(const LabTest& test, const Scenario& scenario, const Findi
   example.lacks_crash = violation != nullptr && has_crash_rule(test.scenario) &&
                         (!first_crash || *first_crash > violation->event);
   if (finding.fingerprint != 0 && violation == nullptr) {
-    report_warning("test " + std::to_string(test.number) +
-                   ": the failure does not recur, so the program is not deterministic; "
-                   "`ordain run --verify` finds the cause");
+    grading_.control.warn({"test " + std::to_string(test.number) +
+                           ": the failure does not recur, so the program is not deterministic; "
+                           "`ordain run --verify` finds the cause"});
   }
   Violation end;  // for a run that breaks only a rule of the grader
   end.event = run.result.events;
@@ -316,10 +315,10 @@ bool Examples::write(const std::string& path, const std::string& text) const {
     std::error_code ignored;
     // The folder may be a student's, and a link in it must not redirect root's write.
     if (std::filesystem::is_symlink(path, ignored)) std::filesystem::remove(path, ignored);
-    write_own_file("--out", path, text);
+    write_own_file("--out", path, text, grading_.control.warn);
     return true;
   } catch (const InputError& error) {
-    report_warning(error.what());
+    grading_.control.warn({error.what()});
     return false;
   }
 }

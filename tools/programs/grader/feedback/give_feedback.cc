@@ -136,7 +136,7 @@ FeedbackContext feedback_context(const Lab& lab, const GradeOptions& options,
 
 // The workspace is temporary, so the feedback's commands need a copy of the program.
 void save_for_replay(const Lab& lab, const std::string& folder, const Prepared& prepared,
-                     const Marks& marks) {
+                     const Marks& marks, const Warn& warn) {
   if (folder == lab.file("")) return;
   const Submission& submission = *prepared.built;
   Files files;
@@ -147,7 +147,7 @@ void save_for_replay(const Lab& lab, const std::string& folder, const Prepared& 
     if (!graded.test->cluster.empty()) files.merge(cluster_files(lab, *graded.test));
   }
   if (is_needed) files.insert(submission.files.begin(), submission.files.end());
-  replace_program_copy(std::filesystem::path(folder).parent_path(), files, prepared.products);
+  replace_program_copy(std::filesystem::path(folder).parent_path(), files, prepared.products, warn);
 }
 
 }  // namespace
@@ -160,11 +160,12 @@ void give_feedback(const Grading& grading, const GradeOptions& options, const Pr
   context.has_course_secret = has_course_secret;
   add_feedback(grading, context, options, marks);
   if (options.examples.folder.empty() || options.for_student) return;
-  if (prepared.built != nullptr) save_for_replay(lab, context.replay_folder, prepared, marks);
+  if (prepared.built != nullptr)
+    save_for_replay(lab, context.replay_folder, prepared, marks, grading.control.warn);
   std::string owner = options.submission;
   if (owner.empty()) owner = program ? program->file() : prepared.answers;
   remove_stale_feedback(options.examples.folder, lab.name, resolved_path(owner).string(),
-                        marks.tests);
+                        marks.tests, grading.control.warn);
 }
 
 }  // namespace ordain::grader

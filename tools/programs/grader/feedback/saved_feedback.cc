@@ -8,7 +8,6 @@
 #include "tools/files/file_kinds.h"
 #include "tools/files/output_file.h"
 #include "tools/files/own_files.h"
-#include "tools/files/warnings.h"
 #include "tools/library/new/project.h"
 #include "tools/process/file_text.h"
 
@@ -38,18 +37,18 @@ std::string program_copy(const std::string& folder, const std::string& lab,
          ("." + hex64(hash_of(owner_of(folder, lab, submission))).substr(0, 8));
 }
 
-void add_own_files(const std::string& folder, const Files& files) {
+void add_own_files(const std::string& folder, const Files& files, const Warn& warn) {
   namespace fs = std::filesystem;
   std::error_code ignored;
   for (const auto& [name, text] : files) {
     fs::path path = folder;
     for (const fs::path& part : fs::path(name)) {
-      if (!fs::is_directory(fs::symlink_status(path, ignored))) vacate_path(path);
+      if (!fs::is_directory(fs::symlink_status(path, ignored))) vacate_path(path, warn);
       path /= part;
     }
     if (fs::is_symlink(path, ignored) || fs::file_size(path, ignored) != text.size() ||
         read_bytes(path, text.size() + 1) != text) {
-      vacate_path(path);
+      vacate_path(path, warn);
       write_new_file({path, text});
     }
     stamp_as_own(path);
@@ -57,21 +56,22 @@ void add_own_files(const std::string& folder, const Files& files) {
 }
 
 void replace_program_copy(const std::string& path, const Files& files,
-                          const std::vector<std::string>& built) {
+                          const std::vector<std::string>& built, const Warn& warn) {
   std::error_code ignored;
   if (!std::filesystem::is_symlink(path, ignored)) {
     for (const std::string& name : built) std::filesystem::remove_all(path + "/" + name, ignored);
   }
   remove_own_files(path);
   try {
-    add_own_files(path, files);
+    add_own_files(path, files, warn);
   } catch (const InputError& error) {
-    report_warning(error.what());
+    warn({error.what()});
   }
 }
 
 void remove_stale_feedback(const std::string& folder, const std::string& lab,
-                           const std::string& submission, const std::vector<GradedTest>& tests) {
+                           const std::string& submission, const std::vector<GradedTest>& tests,
+                           const Warn& warn) {
   const std::string index = folder + "/.saved.json";
   const Value before = peek_json(index);
   std::map<std::string, std::set<std::string>> users;  // hashes of an owner and a test, by file
@@ -104,7 +104,7 @@ void remove_stale_feedback(const std::string& folder, const std::string& lab,
     file.write(write_value(after));
     file.close();
   } catch (const InputError& error) {
-    report_warning(error.what());
+    warn({error.what()});
   }
 }
 

@@ -22,8 +22,9 @@ namespace {
 
 class LabTestChecker : LabChecker {
  public:
-  LabTestChecker(const Value& tree, Lab& lab, const Registry& registry, Reading& reading)
-      : LabChecker(tree, lab, reading), registry_(registry) {}
+  LabTestChecker(const Value& tree, Lab& lab, const Registry& registry, Reading& reading,
+                 const Warn& warn)
+      : LabChecker(tree, lab, reading), registry_(registry), warn_(warn) {}
 
   void check() {
     const Value* tests = tree_.find("tests");
@@ -132,7 +133,8 @@ class LabTestChecker : LabChecker {
     if (has(at + "/nemesis", Value::Kind::array)) test.nemesis.emplace_back("none");  // if empty
     test.progress.ok = std::max<uint64_t>(test.progress.ok, 1);  // Ordain's facts are no progress
     try {
-      const Registry registry = load_cluster_test(lab_, EngineRules::of_engine(lab_.engine), test);
+      const Registry registry =
+          load_cluster_test(lab_, EngineRules::of_engine(lab_.engine), test, warn_);
       keep_engine_rules(test, registry);
       const Protocol& protocol = *registry.find(test.scenario.protocol);
       add_rules(test, protocol);
@@ -296,6 +298,7 @@ class LabTestChecker : LabChecker {
   }
 
   const Registry& registry_;
+  const Warn& warn_;
   std::vector<std::string> names_;  // of the tests so far
   std::set<std::string> rules_;
   std::set<std::string> reported_;  // errors of scenarios, which several tests may share
@@ -304,8 +307,9 @@ class LabTestChecker : LabChecker {
 
 }  // namespace
 
-void check_lab_tests(const Value& tree, Lab& lab, const Registry& registry, Reading& reading) {
-  LabTestChecker(tree, lab, registry, reading).check();
+void check_lab_tests(const Value& tree, Lab& lab, const Registry& registry, Reading& reading,
+                     const Warn& warn) {
+  LabTestChecker(tree, lab, registry, reading, warn).check();
 }
 
 }  // namespace ordain::grader

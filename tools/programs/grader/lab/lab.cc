@@ -8,7 +8,6 @@
 #include "sim/run/engine_version.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/files/read_file.h"
-#include "tools/files/warnings.h"
 #include "tools/programs/grader/lab/lab_checks.h"
 #include "tools/programs/grader/lab/lab_tables.h"
 
@@ -48,7 +47,7 @@ void multiply_budget(Lab& lab, uint32_t factor) {
   }
 }
 
-Lab read_lab(const std::string& path, const Registry& registry) {
+Lab read_lab(const std::string& path, const Registry& registry, const Warn& warn) {
   Lab out;
   std::error_code ignored;
   const bool is_folder = std::filesystem::is_directory(path, ignored);
@@ -60,15 +59,14 @@ Lab read_lab(const std::string& path, const Registry& registry) {
   Reading reading;
   read_lab_keys({tree}, out, reading);
   check_lab_program(tree, out, reading);
-  check_lab_tests(tree, out, registry, reading);
+  check_lab_tests(tree, out, registry, reading, warn);
   if (!reading.clean()) throw InputError(out.path, reading.problems());
   if (out.title.empty()) out.title = out.name;
   const EngineRules rules = EngineRules::of_engine(out.engine);
   const bool has_same_runs = out.engine == rules.name() && !rules.has(quirk::inexact_rules);
   if (!out.engine.empty() && out.engine != kEngineVersion && !has_same_runs) {
-    report_warning(out.path + " was made for engine " + shortened(out.engine, 20) +
-                   ", and this is engine " + std::string(kEngineVersion) +
-                   "; the same seed may give another run and another score");
+    warn({out.path + " was made for engine " + shortened(out.engine, 20) + ", and this is engine " +
+          std::string(kEngineVersion) + "; the same seed may give another run and another score"});
   }
   return out;
 }

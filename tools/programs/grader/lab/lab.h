@@ -11,6 +11,7 @@
 
 #include "sim/program/bounds.h"
 #include "sim/scenario/scenario.h"
+#include "tools/files/warnings.h"
 
 namespace ordain::programs {
 struct TestPlan;
@@ -131,7 +132,7 @@ struct Lab {
 
 // Reads lab.json, or the one in the folder `path`, and its scenarios. Throws InputError with every
 // error. Warns if the lab was made for another engine version.
-Lab read_lab(const std::string& path, const Registry& registry);
+Lab read_lab(const std::string& path, const Registry& registry, const Warn& warn);
 
 // Multiplies the hidden seeds and the searches of a program's tests. The added runs are hidden and
 // follow the usual ones, so they can only lower a mark.

@@ -12,7 +12,8 @@ namespace ordain::grader {
 // Checks the commands and the source files, and sets the lab's own language.
 void check_lab_program(const Value& tree, Lab& lab, Reading& reading);
 // Checks the tests and the rules, and loads the scenarios.
-void check_lab_tests(const Value& tree, Lab& lab, const Registry& registry, Reading& reading);
+void check_lab_tests(const Value& tree, Lab& lab, const Registry& registry, Reading& reading,
+                     const Warn& warn);
 
 // Reports problems at their places in the file.
 class LabChecker {

@@ -8,7 +8,6 @@
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
-#include "tools/files/warnings.h"
 
 namespace ordain::grader {
 namespace {
@@ -149,18 +148,18 @@ bool is_version(const std::string& text) {
 }
 
 void warn_of_version(const Lab& lab, const Language& language, const Workspace& workspace,
-                     const std::string& tool) {
+                     const Warn& warn, const std::string& tool) {
   const std::string stated = stated_version(lab, language);
   if (stated.empty()) return;
   const std::string found = installed_version(language, workspace, tool);
   const bool is_newer = is_older_version(stated, found);
   if (!is_newer && !is_older_version(found, stated)) return;
-  report_warning(version_difference(lab, language, found) +
-                 (is_newer ? "; newer features work here, but fail with the lab's version"
-                           : "; a correct program may fail with this older version"));
+  warn({version_difference(lab, language, found) +
+        (is_newer ? "; newer features work here, but fail with the lab's version"
+                  : "; a correct program may fail with this older version")});
 }
 
-void warn_of_version(const Lab& lab, const StudentProgram& program) {
+void warn_of_version(const Lab& lab, const StudentProgram& program, const Warn& warn) {
   if (lab.versions.empty()) return;
   const Language* language =
       lab.own_language ? lab.own_language.get() : find_language(lab.language);
@@ -176,7 +175,7 @@ void warn_of_version(const Lab& lab, const StudentProgram& program) {
   }
   try {
     const Workspace workspace(std::to_string(command.user ? command.user->uid : geteuid()));
-    warn_of_version(lab, *language, workspace, tool);
+    warn_of_version(lab, *language, workspace, warn, tool);
   } catch (const InputError&) {
     return;  // the grading itself needs no workspace
   }

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "tools/files/warnings.h"
 #include "tools/programs/grader/submission/student_program.h"
 #include "tools/programs/grader/submission/workspace.h"
 
@@ -17,9 +18,9 @@ bool is_version(const std::string& text);  // such as "17" or "3.11"
 
 // Warns if the language's compiler, or else `tool`, has another version than the lab states.
 void warn_of_version(const Lab& lab, const Language& language, const Workspace& workspace,
-                     const std::string& tool = "");
+                     const Warn& warn, const std::string& tool = "");
 // Does the same for the program of --bin.
-void warn_of_version(const Lab& lab, const StudentProgram& program);
+void warn_of_version(const Lab& lab, const StudentProgram& program, const Warn& warn);
 
 // Returns why the error of a build or a crash may be due to this machine's version, or "".
 std::string version_doubt(const Lab& lab, const Language& language, const Workspace& workspace,
