@@ -219,12 +219,14 @@ Blocks totals_rows(const FuzzReport& report) {
   const int64_t ms = report.outcome.wall_ms;
   const uint64_t resumed = report.outcome.resumed_runs,
                  rate = per_second(totals.runs - resumed, ms);
-  Blocks effort = row("ran", "{} and {} in {}{}, strategy {}", count(totals.runs, "run"),
-                      count(totals.events, "event"), approximate_duration(milliseconds(ms)),
-                      rate > 0 ? fmt::format(" ({} runs/s)", rate) : "", report.options.strategy);
+  const std::string work = count(totals.runs, "run") + " and " + count(totals.events, "event");
+  Blocks effort =
+      row("ran", "{} in {}{}, strategy {}", work, approximate_duration(milliseconds(ms)),
+          rate > 0 ? fmt::format(" ({} runs/s)", rate) : "", report.options.strategy);
   if (resumed > 0)
     effort += row("resumed", "{} of these runs came from {}", resumed, report.options.resume);
-  Blocks out = single_runs_row(report.outcome) + std::move(effort).only_in(Medium::terminal);
+  Blocks out = single_runs_row(report.outcome) + std::move(effort).only_in(Medium::terminal) +
+               row("ran", work).only_in(Medium::file);
   if (report.runs_earlier_build)
     out += row("build", "an earlier one, which the saved runs recorded");
   const uint64_t repeated = totals.verified + totals.nondeterministic.size();

@@ -95,11 +95,14 @@ std::string warnings_html(const std::vector<std::string>& warnings) {
 }
 
 std::string blocks_html(const Blocks& blocks, const std::string& folder) {
-  std::string out, part;
+  std::string out, part, title;
   const char* opening = "div class=rows";
   for (const Block& block : blocks) {
     if (block.medium == Medium::terminal) continue;
-    if (std::holds_alternative<Section>(block.content)) {
+    const Row* row = std::get_if<Row>(&block.content);
+    if (row != nullptr && row->text == title) continue;  // a failure's reason is also its title
+    if (const auto* section = std::get_if<Section>(&block.content)) {
+      title = section->title;
       out += element(std::exchange(opening, "section class=\"card failure\""),
                      std::exchange(part, ""));
     }

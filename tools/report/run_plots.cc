@@ -196,7 +196,7 @@ Plots RunPlots::finish(const RunResult& result) {
   std::sort(operations_.begin(), operations_.end(),
             [](const Operation& a, const Operation& b) { return a.latency < b.latency; });
 
-  Plots page{.table = table()};
+  Plots page{.table = operations_.empty() ? Cells() : table()};
   JsonWriter out(page.data);
   out.begin_object();
   out.field("end", end);

@@ -52,13 +52,22 @@ void add_scenario(const Registry& registry, const Scenario& scenario, RunPage& p
   if (!page.command.empty()) page.explorer_command = page.command + " --html explorer.html";
 }
 
+// Liveness fails at no single moment, and the run may have waited beyond the end of its trace.
+std::string time_of(const Violation& violation) {
+  return violation.kind == ViolationKind::liveness ? "" : "at " + format_seconds(violation.time.ns);
+}
+
 // The run alone does not give the verdict: a violation may be expected, or may disprove a fix.
 void add_document(const Document& document, RunPage& page) {
   const std::string& summary = document.conclusion.summary;
   page.verdict = document.verdict();
   page.tone = tone_of(document);
-  if (page.labels.empty() || !page.labels.front().starts_with(summary))
+  if (page.violation && !page.labels.front().starts_with(summary)) {
+    const Violation& violation = *page.violation;
+    if (summary.find(violation.property) != std::string::npos) page.labels = {time_of(violation)};
     page.labels.insert(page.labels.begin(), summary);
+  }
+  if (!page.violation) page.headline = summary;
   page.warnings = document.warnings;
   page.rows = blocks_html(document.blocks);
 }
@@ -183,10 +192,8 @@ RunPage describe_run(const api::RunOutcome& run, NumberedSteps steps) {
   page.violation = violation;
   page.headline = record.headline;
   page.reason = violation.reason;
-  // Liveness fails at no single moment, and the run may have waited beyond the end of its trace.
-  const bool has_moment = violation.kind != ViolationKind::liveness;
-  page.labels = {violation.property + " is violated" +
-                 (has_moment ? " at " + format_seconds(violation.time.ns) : "")};
+  const std::string time = time_of(violation);
+  page.labels = {violation.property + " is violated" + (time.empty() ? "" : " " + time)};
   if (!record.property_about.empty()) {
     page.notes = {"The property " + violation.property + ": " + record.property_about};
   }

@@ -122,8 +122,7 @@ void fetch_conda_group(ClusterFile& file, const std::vector<Package*>& group,
     return file.warn(
         {"the packages of conda-forge could not be fetched together, so each has its own "
          "environment and cannot use the others' libraries; choose versions that fit, or separate "
-         "a "
-         "package with \" as NAME\""});
+         "a package with \" as NAME\""});
   }
   // The folders of another operating system have other names.
   if (was_used(group) || std::all_of(group.begin(), group.end(), has_saved_version)) return;
