@@ -72,15 +72,6 @@ Blocks missing_violation_text(const RunReport& report) {
          older_rules_text(report.scenario);
 }
 
-Blocks verified_row(const RunReport& report) {
-  if (!report.verified) return {};
-  return row("verified", report.scenario.nodes.subject() == TestSubject::workload
-                             ? "determinism check: a cold start and a copy match step by step"
-                         : report.scenario.nodes.is_cluster_file()
-                             ? "determinism check: two processes of each node match step by step"
-                             : "determinism check: 2 of 2 reruns match event by event");
-}
-
 // Returns "" if the scenario's name already says which protocol it runs.
 std::string protocol_prefix(const Scenario& scenario) {
   const BundledSystem* system = bundled_system(scenario.protocol);
@@ -111,34 +102,7 @@ Blocks brief_statistics(const RunReport& report, const Palette& palette) {
          list_row("coverage", is_simulated_protocol(report) ? "" : missed_probes(result.probes)) +
          list_row("digest", fmt::format("{} (a hash of all {})", result.digest.hex(),
                                         count(result.events, "event"))) +
-         old_rules_row(report.scenario) + verified_row(report);
-}
-
-Blocks statistics_rows(const RunReport& report, const Palette& palette) {
-  const RunResult& result = report.result;
-  Blocks out = story_rows(report) + old_rules_row(report.scenario);
-  if (report.shows_other_run) return out + report.workload_statistics + verified_row(report);
-  if (report.is_brief || (report.shown != nullptr && !report.verbose))
-    return out + row("digest", result.digest.hex()) + verified_row(report);
-  if (const Violation* violation = main_violation(report.scenario, result))
-    out += row("fingerprint", hex64(violation->fingerprint));
-  out += row("ran", "{} of {} time, {}", format_seconds(result.virtual_time.ns),
-             report.live ? "real" : "virtual", count(result.events, "event")) +
-         row("messages", messages_text(result.messages)) +
-         Drawing{job_results_text(result.outputs, palette)} + row("output", outputs_text(result)) +
-         row("operations", operations_text(report)) + report.workload_statistics;
-  if (report.fdatasyncs > 0) out += row("disks", disks_text(report));
-  if (report.state_in_memory)
-    out += row("storage", "on tmpfs, where fdatasync does nothing; set TMPDIR to a disk");
-  out += row("sampled", sampled_text(report.scenario, result)) +
-         row("faults", faults_text(result)) + unchecked_row(unchecked_properties(report)) +
-         row("liveness", liveness_text(report)) +
-         row("known", known_failures_text(result.known_failures, "time"));
-  out += is_simulated_protocol(report) ? coverage_rows(report)
-                                       : row("probes", counts_text(result.probes)) +
-                                             row("coverage", missed_probes(result.probes));
-  out += row("digest", report.live ? "" : result.digest.hex()) + verified_row(report);
-  return report.prediction != nullptr ? out + report.prediction->blocks() : out;
+         old_rules_row(report.scenario) + verified_row(report.scenario, report.verified);
 }
 
 Blocks mutant_rows(const RunReport& report) {
@@ -175,6 +139,47 @@ Blocks blocks_without_violation(const RunReport& report, const Palette& palette)
          VerdictLine{} + again;
 }
 
+}  // namespace
+
+Blocks verified_row(const Scenario& scenario, bool is_verified) {
+  if (!is_verified) return {};
+  return row("verified", scenario.nodes.subject() == TestSubject::workload
+                             ? "determinism check: a cold start and a copy match step by step"
+                         : scenario.nodes.is_cluster_file()
+                             ? "determinism check: two processes of each node match step by step"
+                             : "determinism check: 2 of 2 reruns match event by event");
+}
+
+Blocks statistics_rows(const RunReport& report, const Palette& palette) {
+  const RunResult& result = report.result;
+  Blocks out = story_rows(report) + old_rules_row(report.scenario);
+  if (report.shows_other_run)
+    return out + report.workload_statistics + verified_row(report.scenario, report.verified);
+  if (report.is_brief || (report.shown != nullptr && !report.verbose))
+    return out + row("digest", result.digest.hex()) +
+           verified_row(report.scenario, report.verified);
+  if (const Violation* violation = main_violation(report.scenario, result))
+    out += row("fingerprint", hex64(violation->fingerprint));
+  out += row("ran", "{} of {} time, {}", format_seconds(result.virtual_time.ns),
+             report.live ? "real" : "virtual", count(result.events, "event")) +
+         row("messages", messages_text(result.messages)) +
+         Drawing{job_results_text(result.outputs, palette)} + row("output", outputs_text(result)) +
+         row("operations", operations_text(report)) + report.workload_statistics;
+  if (report.fdatasyncs > 0) out += row("disks", disks_text(report));
+  if (report.state_in_memory)
+    out += row("storage", "on tmpfs, where fdatasync does nothing; set TMPDIR to a disk");
+  out += row("sampled", sampled_text(report.scenario, result)) +
+         row("faults", faults_text(result)) + unchecked_row(unchecked_properties(report)) +
+         row("liveness", liveness_text(report)) +
+         row("known", known_failures_text(result.known_failures, "time"));
+  out += is_simulated_protocol(report) ? coverage_rows(report)
+                                       : row("probes", counts_text(result.probes)) +
+                                             row("coverage", missed_probes(result.probes));
+  out += row("digest", report.live ? "" : result.digest.hex()) +
+         verified_row(report.scenario, report.verified);
+  return report.prediction != nullptr ? out + report.prediction->blocks() : out;
+}
+
 std::string brief_of(const RunReport& report) {
   const RunResult& result = report.result;
   std::string out =
@@ -188,8 +193,6 @@ std::string brief_of(const RunReport& report) {
   if (report.why != nullptr) out += "; why: " + report.why->cause;
   return report.live ? out : out + "; digest " + result.digest.hex();
 }
-
-}  // namespace
 
 RunReport report_of(const Registry& registry, const api::RunOutcome& run, const std::string& again,
                     const std::optional<CommandLine>& as_run) {

@@ -83,6 +83,9 @@ std::string with_rounded_durations(std::string text);
 
 std::string header_text(const Scenario& scenario, const std::string& seed, const Palette& palette,
                         bool is_brief = false);
+Blocks statistics_rows(const RunReport& report, const Palette& palette);
+Blocks verified_row(const Scenario& scenario, bool is_verified);
+std::string brief_of(const RunReport& report);  // see Document::brief
 // Returns all that follows the header.
 Document run_document(const RunReport& report, const Palette& palette);
 

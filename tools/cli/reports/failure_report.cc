@@ -92,22 +92,24 @@ void write_failure_page(const Document& document, const Registry& registry, Outp
                                       command, {interrupted}, plots));
 }
 
+std::string place_of(const Violation& found, const NumberedSteps& steps, const Groups& nodes) {
+  const Violation& violation = steps.empty() ? found : steps.violation;
+  const std::string& group = nodes[found.group].name;
+  const std::string node = !steps.empty()       ? steps.violating_node
+                           : found.node.valid() ? nodes.name(found.node)
+                                                : "";
+  const std::string place = !node.empty()   ? "on " + node + " "
+                            : group.empty() ? ""
+                                            : "in " + group + " ";
+  return fmt::format("{}at {}, event {}", place, format_seconds(violation.time.ns),
+                     violation.event);
+}
+
 Blocks violation_rows(const RunReport& report) {
   const NumberedSteps none;
   const NumberedSteps& steps = report.shown != nullptr ? *report.shown : none;
   const Violation& own = *main_violation(report.scenario, report.result);
-  const Violation& violation = steps.empty() ? own : steps.violation;
-  const std::string& group = report.names.groups()[own.group].name;
-  const std::string node = !steps.empty()     ? steps.violating_node
-                           : own.node.valid() ? report.names.node(own.node)
-                                              : "";
-  const std::string place = !node.empty()   ? "on " + node + " "
-                            : group.empty() ? ""
-                                            : "in " + group + " ";
-  Blocks out = violated_rows(
-      own,
-      fmt::format("{}at {}, event {}", place, format_seconds(violation.time.ns), violation.event),
-      steps);
+  Blocks out = violated_rows(own, place_of(own, steps, report.names.groups()), steps);
   for (const Violation& other : report.result.violations) {
     if (&other != &own && !report.shows_other_run)
       out += row("also", "{}: {}", other.property, other.reason);

@@ -21,6 +21,8 @@ struct RunReport;
 // Returns the property, followed by `where`, and the reason. If there are `steps`, the reason is
 // that of their run, whose nodes and values may differ from those of `found`.
 Blocks violated_rows(const Violation& found, const std::string& where, const NumberedSteps& steps);
+// Returns "on n1 at 0.105s, event 119", which is likewise of the steps' run if there are any.
+std::string place_of(const Violation& found, const NumberedSteps& steps, const Groups& nodes);
 
 // These two show SavedFailure::last_states, if it has any.
 Blocks last_state_lines(const api::SavedFailure& saved);
