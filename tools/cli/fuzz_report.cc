@@ -116,15 +116,53 @@ Blocks heading_of_failure(const FuzzReport& report, const SavedFailure& saved) {
   return violated_rows(failure.violation, runs, saved.steps) + row("also", join(others, ", "));
 }
 
+Blocks heading_of_only_run(const FuzzReport& report, const SavedFailure& saved) {
+  const Violation& violation = saved.failure.violation;
+  if (saved.failure.is_undecided())
+    return row("undecided",
+               report.conclusion.summary.ends_with(violation.reason) ? "" : violation.reason);
+  const Groups& nodes = report.scenarios.front().scenario.nodes;
+  Blocks out = violated_rows(violation, place_of(violation, saved.steps, nodes), saved.steps);
+  for (const Violation& other : saved.failure.first.violations) {
+    if (other.fingerprint != violation.fingerprint && saved.steps.empty())
+      out += row("also", "{}: {}", other.property, other.reason);
+  }
+  return out;
+}
+
+// Says which run has failed.
+Blocks origin_rows(const FuzzReport& report, const SavedFailure& saved) {
+  if (report.only_run) return &saved == &report.failures.front() ? *report.only_run : Blocks();
+  // The steps say what mattered.
+  const std::string swarm = saved.steps.empty() ? join(saved.failure.first.swarm, ", ") : "";
+  return row("swarm", with_rounded_durations(swarm)) +
+         row("fingerprint", hex64(saved.failure.violation.fingerprint)).only_in(Medium::file) +
+         seed_row(report, saved);
+}
+
+// Names the file whose lines the violation's reason cites, if it cites any.
+Blocks cited_history_line(const SavedFailure& saved, const Scenario& scenario) {
+  const Violation& violation = saved.failure.violation;
+  const bool cites_lines = scenario.nodes.is_cluster_file() && violation.property == "consistent";
+  if (!cites_lines || saved.evidence.empty()) return {};
+  return command_row("history", saved.evidence + "/history.edn");
+}
+
+Blocks continue_lines(const Registry& registry, const SavedFailure& saved) {
+  if (!saved.shrinking_cut_short || saved.repro.empty()) return {};
+  const char* budget = shrinking::more_replays(saved.steps.of_programs);
+  return row("note", "shrinking stopped early; a smaller run may exist") +
+         command_row("continue",
+                     suggested_command(registry, "shrink", saved.repro).text() + budget);
+}
+
 Blocks failure_blocks(const FuzzReport& report, const SavedFailure& saved) {
   const DistinctFailure& failure = saved.failure;
-  Blocks out = failure_section(saved) + heading_of_failure(report, saved) +
+  Blocks out = failure_section(saved) +
+               (report.only_run ? heading_of_only_run : heading_of_failure)(report, saved) +
                duplicates_row(report, saved) + set_apart(StepList{saved.steps, "shrunk"}) +
                last_state_lines(saved) + row("warning", saved.trouble);
-  if (saved.steps.empty())  // the steps say what mattered
-    out += row("swarm", with_rounded_durations(join(failure.first.swarm, ", ")));
-  out += row("fingerprint", hex64(failure.violation.fingerprint)).only_in(Medium::file) +
-         seed_row(report, saved) + continue_lines(report.registry, saved) +
+  out += origin_rows(report, saved) + continue_lines(report.registry, saved) +
          cited_history_line(saved, report.scenarios[saved.scenario].scenario) +
          command_row("story", saved.shrunk_story) + command_row("evidence", saved.evidence);
   if (saved.repro.empty()) return out;
@@ -301,21 +339,6 @@ void write_scenario_member(JsonWriter& out, const FuzzReport& report, size_t i) 
 
 }  // namespace
 
-Blocks cited_history_line(const SavedFailure& saved, const Scenario& scenario) {
-  const Violation& violation = saved.failure.violation;
-  const bool cites_lines = scenario.nodes.is_cluster_file() && violation.property == "consistent";
-  if (!cites_lines || saved.evidence.empty()) return {};
-  return command_row("history", saved.evidence + "/history.edn");
-}
-
-Blocks continue_lines(const Registry& registry, const SavedFailure& saved) {
-  if (!saved.shrinking_cut_short || saved.repro.empty()) return {};
-  const char* budget = shrinking::more_replays(saved.steps.of_programs);
-  return row("note", "shrinking stopped early; a smaller run may exist") +
-         command_row("continue",
-                     suggested_command(registry, "shrink", saved.repro).text() + budget);
-}
-
 void write_size(JsonWriter& out, std::string_view key, const std::optional<StoryCounts>& counts,
                 std::optional<uint64_t> steps) {
   out.key(key);
@@ -346,6 +369,10 @@ Document fuzz_document(const FuzzReport& report) {
   const std::vector<const SavedFailure*> failures = primary_failures(report);
   for (const SavedFailure* saved : failures)
     out += (out.empty() ? Blocks() : Gap{}) + failure_blocks(report, *saved);
+  if (report.only_run) {
+    if (failures.empty()) out += *report.only_run;
+    return {report.conclusion, out + nondeterminism_rows(report.outcome.scenarios.front())};
+  }
   if (report.scenarios.size() == 1 && failures.size() == 1 && !failures[0]->steps.empty() &&
       !failures[0]->failure.expected && report.conclusion.status() == api::Status::failed &&
       report.outcome.resumed_runs == 0 && report.outcome.scenarios[0].nondeterministic.empty()) {

@@ -26,10 +26,10 @@ struct FuzzReport {
   Conclusion conclusion = conclude(outcome);
   const CampaignCommand* command = nullptr;  // of `fuzz` or `merge`
   bool runs_earlier_build = false;
+  // Describes the run of a campaign that has no other. It replaces all rows that count runs.
+  std::optional<Blocks> only_run{};
 };
 
-// Parts of a failure's report, which a single test prints too.
-Blocks continue_lines(const Registry& registry, const SavedFailure& saved);
 void write_size(JsonWriter& out, std::string_view key, const std::optional<StoryCounts>& counts,
                 std::optional<uint64_t> steps);
 
@@ -38,8 +38,5 @@ std::vector<const SavedFailure*> primary_failures(const FuzzReport& report);
 
 Document fuzz_document(const FuzzReport& report);
 void write_members(JsonWriter& out, const FuzzReport& report);  // into an open object
-
-// Returns the row that names the file whose lines the violation's reason cites, if it cites any.
-Blocks cited_history_line(const api::SavedFailure& saved, const Scenario& scenario);
 
 }  // namespace ordain::cli

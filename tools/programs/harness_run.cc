@@ -10,6 +10,7 @@
 #include "sim/explore/record/run_recorder.h"
 #include "sim/explore/repeated_runs.h"
 #include "sim/run/export/event_text.h"
+#include "tools/api/failure_path.h"
 #include "tools/api/run_steps.h"
 #include "tools/api/save_failures.h"
 #include "tools/programs/diagrams.h"
@@ -207,12 +208,12 @@ TestRun TestRecorder::run(api::RunOptions options, const std::function<void(Test
   outcome.result.history = std::move(history_);
   observer_->explain_limit(outcome, prepared_.scenario.limits);
   observer_->finish_record(outcome);
-  // Only the first violation gets a repro, whether or not the scenario expects it.
-  if (outcome.violation() != nullptr) {
-    Tally tally(outcome.scenario);
-    tally.add(std::move(summary));
-    out_.found.scenarios.emplace_back(tally.finish()).failures.resize(1);
-  }
+  if (!outcome.result.undecided.empty()) summary.undecided = outcome.result.undecided;
+  // A search also lists a violation that the scenario expects, so that it gets a repro.
+  Tally tally(outcome.scenario, outcome.violation() ? Tally::Kind::search : Tally::Kind::single);
+  tally.add(std::move(summary));
+  out_.tally = tally.finish();
+  if (!out_.tally.failures.empty()) out_.saved.failure = out_.tally.failures.front();
   on_result(out_);
   return write_files();
 }
@@ -236,22 +237,34 @@ TestRun TestRecorder::write_files() {
   return std::move(out_);
 }
 
+CampaignOutcome first_violation_of(const TestRun& test) {
+  CampaignOutcome out;
+  out.scenarios.emplace_back(test.tally).failures = {test.saved.failure};
+  return out;
+}
+
 void conclude_single_run(const Registry& registry, TestRun& test, const api::TestRuns& options) {
   api::RunOutcome& run = test.run;
   std::optional<Divergence> divergence;
+  bool is_verified = false, is_interrupted = false;
   if (run.violation() != nullptr) {
     options.control.report(
         {"failures", 0, 0, options.repros.shrink ? "verifying and shrinking" : "verifying"});
-    test.saved = api::save_failures({{run.scenario, ""}}, registry, test.found, options.repros,
+    CampaignOutcome found = first_violation_of(test);
+    test.saved = api::save_failures({{run.scenario, ""}}, registry, found, options.repros,
                                     options.control, {}, &divergence)[0];
-    test.verified = test.found.scenarios.front().verified > 0 && !divergence;
+    is_verified = found.scenarios.front().verified > 0;
+    is_interrupted = found.interrupted;
   } else if (options.verify) {
     api::begin_stage(options.control, "checking determinism");
     divergence = verify_repeated(api::prepare(registry, run.scenario).spec, run.result.seed);
-    test.verified = !divergence;
+    is_verified = true;
   }
+  test.tally.verified = is_verified && !divergence ? 1 : 0;
+  if (divergence)
+    test.tally.nondeterministic.emplace_back(run.result.seed, api::difference_text(*divergence));
   api::set_divergence(run, std::move(divergence));
-  if (test.found.interrupted) throw Interrupted{};
+  if (is_interrupted) throw Interrupted{};
 }
 
 std::string text_with_seed(const Scenario& scenario) {

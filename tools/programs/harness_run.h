@@ -19,15 +19,14 @@ namespace ordain::programs {
 
 struct TestRun {
   api::RunOutcome run;  // with its record, if the test has a results folder
-  bool verified = false;
   maelstrom::Statistics statistics{};
   // The distinct remarks that Ordain has added to the nodes' logs, such as refused system calls.
   std::vector<std::string> remarks{};
   RunMeasures measures{};
   std::vector<NodeStack> stacks{};  // the run's own, and those of a campaign's other failures
   std::string missing_debugger{};   // see StackSearch
-  api::SavedFailure saved{};        // of a single test
-  CampaignOutcome found{};          // a single test's violation, as a campaign of one run
+  api::SavedFailure saved{};        // its first failure
+  ScenarioOutcome tally{};          // of this run alone, if TestRecorder::run() has made it
   report::RunPlots plots{};
   SetupFindings setup{};  // empty unless the set-up may explain the result
 
@@ -67,6 +66,9 @@ class TestRecorder {
   std::unique_ptr<TestObserver> observer_;
   std::vector<OpRecord> history_;  // from the events, because an interrupted run has no result
 };
+
+// Returns a campaign with the run's first violation, because only that one gets a repro.
+CampaignOutcome first_violation_of(const TestRun& test);
 
 // Ends a single test as a campaign of one run ends. It repeats a run without a violation only if
 // the options ask for that. Throws Interrupted.

@@ -1,30 +1,51 @@
-// Runs and reports a campaign of `ordain test`.
+// Runs the seeds of `ordain test --runs` in workers.
 #include <filesystem>
 
 #include "sim/base/text_encoding.h"
 #include "sim/explore/campaign/guided_run.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/campaign/wire.h"
-#include "sim/explore/counterexample/state_changes.h"
 #include "sim/scenario/teller.h"
 #include "tools/api/save_failures.h"
-#include "tools/cli/fuzz_report.h"
 #include "tools/cli/reports/command_report.h"
-#include "tools/cli/reports/json_report.h"
 #include "tools/cli/whole/harness/job.h"
 #include "tools/cli/whole/harness/report.h"
-#include "tools/cli/whole/harness/software.h"
 #include "tools/process/run_deadline.h"
 #include "tools/programs/store_files.h"
 
 namespace ordain::cli {
+namespace {
 
-// The part of a campaign's report that describes one of its seeds.
-struct SeedReport {
-  std::string text{};
-  std::string json{};  // an object with further members of the report, or ""
-  std::vector<std::string> warnings{};
-};
+// Any block but a row travels as its lines, of which a gap has none.
+void write_block(WireWriter& out, const report::Block& block, const Palette& palette) {
+  const auto lines = [&](const auto& content) { return text_of(Blocks(content), palette); };
+  const Row* row = std::get_if<Row>(&block.content);
+  out.number(static_cast<uint64_t>(block.medium));
+  out.number(row != nullptr ? 1 : 0);
+  if (row == nullptr) return out.text(std::visit(lines, block.content));
+  out.text(row->label);
+  out.text(row->subject + row->text);
+  out.number(static_cast<uint64_t>(row->kind));
+}
+
+Blocks read_block(WireReader& in) {
+  const auto medium = static_cast<Medium>(in.number());
+  if (in.number() == 1)
+    return Blocks(Row{in.text(), in.text(), static_cast<Row::Kind>(in.number())}).only_in(medium);
+  Blocks lines = Drawing{in.text()};
+  return lines.empty() ? Gap{} : std::move(lines).only_in(medium);
+}
+
+// Replaces a summary that counts runs, unless the search has judged the run otherwise.
+void name_result_of_only_run(api::FuzzOutcome& campaign) {
+  const std::vector<DistinctFailure>& failures = campaign.campaign.scenarios.front().failures;
+  const Conclusion own =
+      failures.empty() ? concluded(api::Status::passed, "no property is violated")
+                       : conclude(campaign.scenarios.front().scenario, failures.front().first);
+  if (own.status() == campaign.status) campaign.conclusion.summary = own.summary;
+}
+
+}  // namespace
 
 // A worker records the first run in a hidden folder, so a campaign that passes need not repeat it.
 struct FirstRun {
@@ -38,19 +59,11 @@ struct FirstRun {
 
   programs::ResultsFolder folder;
   std::optional<programs::TestRecorder> recorder;
-  std::optional<SeedReport> report;  // if the run has passed, and all its files are written
+  std::optional<ShownRun> report;  // if the run has passed, and all its files are written
 };
 
-Save TestJob::index_of(const api::FuzzOutcome& campaign) {
-  return [this, campaign](const Document& whole) {
-    results_->append("index.html", report::index_page(whole, registry, campaign, results_->path()));
-    if (repros_.folder != results_->path())
-      report::save_index_of_repros(whole, registry, campaign, repros_.folder, warn);
-  };
-}
-
 // Runs one seed of a campaign again for the store.
-SeedReport TestJob::describe_seed(const api::FuzzOutcome& campaign) {
+ShownRun TestJob::describe_seed(const api::FuzzOutcome& campaign) {
   const api::SavedFailure* saved = nullptr;  // the first violation, or else the first undecided run
   for (const api::SavedFailure& each : campaign.failures) {
     if (is_unfinished(each.failure.first)) return {};  // a rerun could exhaust this process
@@ -64,16 +77,12 @@ SeedReport TestJob::describe_seed(const api::FuzzOutcome& campaign) {
   for (programs::NodeStack& stack : stacks_) {
     if (stack.seed != test.run.result.seed) test.stacks.push_back(std::move(stack));
   }
-  const std::string again = saved != nullptr ? saved->failure.seed_command : own_command();
-  if (saved != nullptr) test.saved = *saved;
-  test.setup = setup_.finish(test.run, test.saved);
-  page_ = files_.page_of(test.run, again, test.saved);
-  return report_seed(test, again, fails_always(campaign.campaign.scenarios.front()));
+  return describe_simulated(test, campaign, saved);
 }
 
-std::optional<SeedReport> TestJob::describe_in_time(api::FuzzOutcome& campaign, int64_t spent_ms) {
+ShownRun TestJob::describe_in_time(api::FuzzOutcome& campaign, int64_t spent_ms) {
   const ScenarioOutcome& tally = campaign.campaign.scenarios.front();
-  if (tally.runs == 0) return std::nullopt;
+  if (tally.runs == 0) return {};
   TimeLimit limit(time_, milliseconds(spent_ms));
   if (tally.span == tally.runs || !campaign.failures.empty()) {  // the run is known to end
     limit = command.files.any() ? TimeLimit() : api::limit_after_runs(time_, repros_, spent_ms);
@@ -83,16 +92,10 @@ std::optional<SeedReport> TestJob::describe_in_time(api::FuzzOutcome& campaign, 
     if (!RunDeadline::has_passed()) return describe_seed(campaign);
   } catch (const Interrupted&) {
     campaign.campaign.interrupted = interrupted();
+    if (interrupted()) api::set_conclusion(campaign, conclude(campaign.campaign));
   }
-  if (interrupted()) return std::nullopt;
-  return SeedReport{.warnings = {"--time ended before a run's logs and history were stored"}};
-}
-
-SeedReport TestJob::report_seed(const programs::TestRun& test, const std::string& again,
-                                bool fails_always) const {
-  const auto members = [&](JsonWriter& out) { write_test_members(out, test, results_->path()); };
-  return {text_of(report_->rows_of_seed(test, again, fails_always), palette), json_line(members),
-          warnings_of(test)};
+  if (interrupted()) return {};
+  return ShownRun{.warnings = {"--time ended before a run's logs and history were stored"}};
 }
 
 // Each strategy of `test` leaves the first run to its seed.
@@ -113,19 +116,22 @@ RunWatch TestJob::watch_first_run(FirstRun& first) {
     first.folder.append("timeline.txt", without_colours(story_->text()));
     programs::TestRun test = first.recorder->finish(result);
     programs::write_verdict(test, first.folder);
-    if (first.folder.is_complete()) first.report = report_seed(test, own_command());
+    if (first.folder.is_complete()) first.report = describe(test, own_command());
   };
   watch.send = [&] {
     if (!first.report) return std::string();
     WireWriter out;
-    out.text(first.report->text);
-    out.text(first.report->json);
+    out.text(first.report->brief);
+    out.text(first.report->members);
+    out.list(std::vector(first.report->rows.begin(), first.report->rows.end()),
+             [&](const report::Block& each) { write_block(out, each, palette); });
     out.list(first.report->warnings, [&](const std::string& each) { out.text(each); });
     return out.take();
   };
   watch.receive = [&](const std::string& bytes) {
     WireReader in(bytes);
-    first.report = SeedReport{in.text(), in.text()};
+    first.report = ShownRun{.brief = in.text(), .members = in.text()};
+    in.list([&] { first.report->rows += read_block(in); });
     in.list([&] { first.report->warnings.push_back(in.text()); });
   };
   return watch;
@@ -164,49 +170,29 @@ void TestJob::set_commands(api::FuzzOutcome& outcome) const {
   for (DistinctFailure& failure : outcome.campaign.scenarios.front().failures) set(failure);
 }
 
-Report TestJob::many_runs() {
+TestOutcome TestJob::search_in_workers() {
   FirstRun first(results_->path());
   const Stopwatch since_first_run;
-  api::FuzzOutcome outcome = search(first);
-  set_commands(outcome);
+  TestOutcome out{search(first)};
+  api::FuzzOutcome& campaign = out.campaign;
+  set_commands(campaign);
   display_.finish();
-  const ScenarioOutcome& tally = outcome.campaign.scenarios.front();
-  warn_of_named_faults(conclude(tally));
-  std::optional<SeedReport> shown;
-  if (outcome.failures.empty() && outcome.conclusion.passed()) shown = first.report;
-  if (shown) results_->take_files_of(first.folder);
-  first.clear();
-  if (!shown && !interrupted()) shown = describe_in_time(outcome, since_first_run.ms());
-  FuzzReport whole{registry, outcome.scenarios, outcome.campaign, outcome.failures,
-                   outcome.options};
-  whole.conclusion.summary = report_->summary_of(whole);
-  SeedReport seed = shown.value_or(SeedReport{});
-  if (seed.json.empty()) {
-    const auto& files = command.files;
-    for (const std::string& path :
-         {files.history, files.trace, files.repro, files.folder, files.report}) {
-      if (!path.empty())
-        seed.warnings.push_back(path + " was not updated, because its run did not finish");
-    }
+  if (command.has_one_run() && out.tally().runs == 1) name_result_of_only_run(campaign);
+  if (first.report && out.has_passed()) {
+    out.shown = *first.report;
+    results_->take_files_of(first.folder);
   }
-  warn_of(seed.warnings);
-  const bool passed = outcome.conclusion.passed();
-  const TestScope scope = scope_of(tally.evidence, tally.probes);
-  const auto members = [&](JsonWriter& out) {
-    write_members(out, whole);
-    write_software_members(out, cluster);
-    if (passed) out.field("untried_faults", scope.untried);
-    for (const JsonField& member : json_fields(seed.json)) {
-      out.key(member.key);
-      out.number(member.value);  // writes any JSON value as it is spelled
-    }
-  };
-  const TestEnding ending{passed, scope, index_row(outcome, repros_.folder)};
-  Report out = report_for_store(report_->of_campaign(whole, Drawing{seed.text}, ending), members);
-  junit_.add_junit(out, "ordain fuzz",
-                   [&] { return campaign_suites(registry, outcome.scenarios, outcome.campaign); });
-  out.saves.push_back(index_of(outcome));
-  return deliver(std::move(out));
+  first.clear();
+  if (out.shown.members.empty() && !interrupted())
+    out.shown = describe_in_time(campaign, since_first_run.ms());
+  const auto& files = command.files;
+  for (const std::string& path :
+       {files.history, files.trace, files.repro, files.folder, files.report}) {
+    if (!path.empty() && out.shown.members.empty())
+      out.shown.warnings.push_back(
+          fmt::format("{} was not updated, because its run did not finish", path));
+  }
+  return out;
 }
 
 }  // namespace ordain::cli

@@ -36,8 +36,9 @@ struct TestCommand : CampaignCommand {
   std::optional<Duration> run_time;
   std::vector<std::string> scenario_flags;  // the options of kTestFlagsGroup, as in --help
 
-  // If not, there is one run, which is reported as by `run`.
+  // If not, the one run stays in this process, and the JSON object is that of `run`.
   bool is_campaign() const { return series.runs > 0 || series.time; }
+  bool has_one_run() const { return !is_campaign() || series.runs == 1; }
 };
 
 // Requires --bin, --cluster or a command. Without --bin, it refuses the flags of Maelstrom's

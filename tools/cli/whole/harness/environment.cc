@@ -41,7 +41,9 @@ void TestJob::try_environment(const DistinctFailure& found, const std::string& r
 }
 
 Report TestJob::test_in_fitting_environment() {
-  const auto test = [&] { return command.is_campaign() ? many_runs() : one_run(); };
+  const auto test = [&] {
+    return report_on(command.is_campaign() ? search_in_workers() : search_in_process());
+  };
   try {
     return test();
   } catch (const UnfitEnvironment& unfit) {
@@ -75,7 +77,7 @@ Report TestJob::report_missing(const std::vector<std::string>& variables) {
   Report out =
       report_for_store({conclusion, command_row("next", is_typed ? command_last(next) : "")},
                        [&](JsonWriter& json) { json.field("missing_variables", variables); });
-  junit_.add_junit(out, "ordain run", [&] {
+  junit_.add_junit(out, "ordain test", [&] {
     return std::vector{junit_suite(registry, scenario_, conclusion, 0, {})};
   });
   return deliver(std::move(out));

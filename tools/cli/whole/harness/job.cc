@@ -28,6 +28,7 @@
 #include "tools/programs/runner/code/sites.h"
 #include "tools/programs/store_files.h"
 #include "tools/programs/worker_faults.h"
+#include "tools/report/pages/index_page.h"
 
 namespace ordain::cli {
 namespace {
@@ -191,25 +192,18 @@ std::string TestJob::own_command() const {
   return command_last(seed_command(seed_of_test(command, scenario_)));
 }
 
-TestScope TestJob::scope_of(const Evidence& evidence,
-                            const std::map<std::string, uint64_t>& probes) const {
-  std::vector<std::string> untried = programs::untried_faults(scenario_, evidence.faults);
+std::vector<std::string> TestJob::untried_faults(const ScenarioOutcome& tally) const {
+  std::vector<std::string> untried = programs::untried_faults(scenario_, tally.evidence.faults);
   if (cluster && cluster->shares_machine) untried = programs::worker_faults_among(untried);
   if (is_lone_command()) {
     std::erase_if(untried,
                   [](const auto& word) { return !is_listed(word, programs::kFaultsOfCommand); });
   }
   // A server's requests rarely arrive at the same instant.
-  if (!is_lone_command() || !probes.contains(cluster::kStartedThreads) ||
+  if (!is_lone_command() || !tally.probes.contains(cluster::kStartedThreads) ||
       !runner::why_no_code_sites().empty())
     std::erase(untried, "switch");
-  return {std::move(untried)};
-}
-
-void TestJob::warn_of_named_faults(const Conclusion& conclusion) const {
-  const programs::ClusterDefaults* file = cluster ? &*cluster : nullptr;
-  printer.warn(fault_warnings(registry, programs::selected_faults(plan_.flags, file), scenario_,
-                              conclusion));
+  return untried;
 }
 
 void TestJob::warn_of(const std::vector<std::string>& texts) const {
@@ -255,17 +249,42 @@ api::TestRuns TestJob::test_runs(const std::vector<programs::NodeStack>& known_s
   return how;
 }
 
-std::vector<std::string> TestJob::warnings_of(const programs::TestRun& test) const {
-  // The report of a cluster lists them.
-  if (scenario_.nodes.is_cluster_file() && output.is_full_text()) return {};
-  return test.remarks;
-}
-
 // The results folder gets the JSON, whichever form is printed.
 Report TestJob::report_for_store(Document document, const Members& members) const {
   Report out = report(std::move(document), {});
   out.members = json_members(members);
   return out;
+}
+
+Report TestJob::report_on(TestOutcome test) {
+  const api::FuzzOutcome& campaign = test.campaign;
+  test.untried = untried_faults(test.tally());
+  test.repro_folder = repros_.folder;
+  printer.warn(fault_warnings(registry,
+                              programs::selected_faults(plan_.flags, cluster ? &*cluster : nullptr),
+                              scenario_, campaign.conclusion));
+  warn_of(test.shown.warnings);
+  FuzzReport whole{registry,          campaign.scenarios, campaign.campaign,
+                   campaign.failures, campaign.options,   campaign.conclusion};
+  Document document = report_->document_of(test, whole);
+  document.brief = test.shown.brief;
+  Report out = report_for_store(std::move(document), [&](JsonWriter& json) {
+    if (command.is_campaign()) write_members(json, whole);
+    write_software_members(json, cluster);
+    if (test.has_passed()) json.field("untried_faults", test.untried);
+  });
+  if (std::string& members = *out.members; !test.shown.members.empty())
+    members += (members.empty() ? "" : ",") + test.shown.members;
+  junit_.add_junit(out, "ordain test", [&] {
+    return campaign_suites(registry, campaign.scenarios, campaign.campaign);
+  });
+  out.saves.emplace_back([&](const Document& printed) {
+    results_->append("index.html",
+                     report::index_page(printed, registry, campaign, results_->path()));
+    if (repros_.folder != results_->path())
+      report::save_index_of_repros(printed, registry, campaign, repros_.folder, warn);
+  });
+  return deliver(std::move(out));
 }
 
 Report TestJob::deliver(Report report) {

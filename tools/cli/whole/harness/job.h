@@ -1,4 +1,4 @@
-// The state that a single run and a campaign of `ordain test` share.
+// `ordain test`: one of two searches gives a TestOutcome, and report_on() ends the test.
 #pragma once
 
 #include <memory>
@@ -13,12 +13,10 @@
 #include "tools/programs/clusters/setup_observer.h"
 #include "tools/programs/harness_run.h"
 #include "tools/programs/harness_steps.h"
-#include "tools/report/pages/index_page.h"
 
 namespace ordain::cli {
 
 struct FirstRun;
-struct SeedReport;
 
 class TestJob : public JobOf<TestCommand> {
  public:
@@ -27,23 +25,24 @@ class TestJob : public JobOf<TestCommand> {
  private:
   Report execute() override;
 
-  // one_run.cc
-  Report one_run();
+  // shown_run.cc
+  TestOutcome search_in_process();
   programs::TestRun simulate(const Scenario& seeded, const Conclusion* campaign = nullptr,
                              const std::string& repro = "");
   void save_early(programs::TestRun& test);
   void add_reruns(programs::TestRun& test, const std::string& of_campaign);
+  ShownRun describe(const programs::TestRun& test, const std::string& again,
+                    bool fails_always = false) const;
+  ShownRun describe_simulated(programs::TestRun& test, const api::FuzzOutcome& campaign,
+                              const api::SavedFailure* saved);
 
   // campaign.cc
-  Report many_runs();
+  TestOutcome search_in_workers();
   void set_commands(api::FuzzOutcome& outcome) const;
   api::FuzzOutcome search(FirstRun& first);
-  std::optional<SeedReport> describe_in_time(api::FuzzOutcome& campaign, int64_t spent_ms);
-  SeedReport describe_seed(const api::FuzzOutcome& campaign);
-  SeedReport report_seed(const programs::TestRun& test, const std::string& again,
-                         bool fails_always = false) const;
+  ShownRun describe_in_time(api::FuzzOutcome& campaign, int64_t spent_ms);
+  ShownRun describe_seed(const api::FuzzOutcome& campaign);
   RunWatch watch_first_run(FirstRun& first);
-  Save index_of(const api::FuzzOutcome& campaign);
 
   // environment.cc
   void try_environment(const DistinctFailure& found, const std::string& repro);
@@ -51,17 +50,16 @@ class TestJob : public JobOf<TestCommand> {
   Report report_missing(const std::vector<std::string>& variables);
 
   // job.cc
-  TestScope scope_of(const Evidence& evidence, const std::map<std::string, uint64_t>& probes) const;
+  std::vector<std::string> untried_faults(const ScenarioOutcome& tally) const;
   void set_date(const std::string& date);
   void settle_scenario();
   void settle_in_time();
   void isolate_failed_start();
-  std::vector<std::string> warnings_of(const programs::TestRun& test) const;
   api::TestRuns test_runs(const std::vector<programs::NodeStack>& known_stacks = {});
   void warn_of(const std::vector<std::string>& texts) const;
-  void warn_of_named_faults(const Conclusion& conclusion) const;
   void set_deadline(const std::string& verdict);
   Report report_for_store(Document document, const Members& members) const;
+  Report report_on(TestOutcome test);
   Report deliver(Report report);
   Report report_errors(int status);
   bool is_logged(EventKind kind) const;

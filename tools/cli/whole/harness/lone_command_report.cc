@@ -12,6 +12,7 @@
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/core/socket_use.h"
+#include "sim/explore/campaign/tally.h"
 #include "sim/explore/campaign/test_groups.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/lone_command.h"
@@ -147,6 +148,42 @@ Blocks misplaced_flag_row(const ProgramOptions& program) {
   return {};
 }
 
+// Gives the share of the runs that have failed.
+std::string summary_of_runs(const FuzzReport& report) {
+  const ScenarioOutcome& outcome = report.outcome.scenarios.front();
+  const uint64_t failed = runs_that_ended(outcome, Verdict::violation);
+  if (failed == 0 || !outcome.nondeterministic.empty()) return report.conclusion.summary;
+  const uint64_t undecided = runs_that_ended(outcome, Verdict::undecided);
+  return fmt::format("{}{} of {} failed ({}){}{}",
+                     report.outcome.interrupted ? "partial results: " : "", failed,
+                     count(outcome.runs, "run"), percentage_of_runs(failed, outcome.runs),
+                     undecided == 0 ? "" : fmt::format("; {} undecided", undecided),
+                     report.conclusion.uncounted_reasons());
+}
+
+std::string summary_of_only_run(const TestOutcome& test) {
+  const Conclusion& conclusion = test.campaign.conclusion;
+  if (test.has_passed())
+    return "the command exited with 0 in this one schedule, so it may still be flaky";
+  if (test.tally().failures.empty()) return conclusion.summary;
+  const RunSummary& run = test.tally().failures.front().first;
+  if (!run.violations.empty())
+    return conclusion.status() == api::Status::failed ? "the command failed" : conclusion.summary;
+  return run.undecided_signature.ends_with(cluster::kChargedForWork)
+             ? "the command failed, perhaps only because it was slowed down"
+             : "the command did not finish";
+}
+
+Blocks fails_alike_paragraph(const ScenarioOutcome& outcome, const std::string& faults) {
+  const auto is_in_all_runs = [&](const auto& failure) { return failure.count == outcome.runs; };
+  if (!fails_always(outcome) || !std::ranges::all_of(outcome.failures, is_in_all_runs)) return {};
+  return Paragraph{fmt::format("Every run failed in the same way. {}",
+                               faults.empty()
+                                   ? "If the command can pass outside Ordain, try --date now, "
+                                     "and pass on its variables with --env."
+                                   : "Check that the command passes without --faults.")};
+}
+
 }  // namespace
 
 std::string LoneCommandReport::while_searching(const api::SavedFailure& saved) {
@@ -156,17 +193,6 @@ std::string LoneCommandReport::while_searching(const api::SavedFailure& saved) {
 
 bool fails_always(const ScenarioOutcome& outcome) {
   return outcome.runs > 1 && runs_that_ended(outcome, Verdict::violation) == outcome.runs;
-}
-
-std::string LoneCommandReport::summary_of(const FuzzReport& report) const {
-  const ScenarioOutcome& outcome = report.outcome.scenarios.front();
-  const uint64_t failed = runs_that_ended(outcome, Verdict::violation);
-  if (failed == 0 || !outcome.nondeterministic.empty()) return report.conclusion.summary;
-  const uint64_t undecided = runs_that_ended(outcome, Verdict::undecided);
-  return (report.outcome.interrupted ? "partial results: " : "") + std::to_string(failed) + " of " +
-         count(outcome.runs, "run") + " failed (" + percentage_of_runs(failed, outcome.runs) + ")" +
-         (undecided == 0 ? "" : "; " + std::to_string(undecided) + " undecided") +
-         report.conclusion.uncounted_reasons();
 }
 
 // Adds those of the user's flags that are neither seeds nor faults.
@@ -187,8 +213,8 @@ Blocks LoneCommandReport::next_row(const ArgumentList& flags) const {
 
 // Switches come first, because a stall can also fail a correct test.
 Blocks LoneCommandReport::untried_rows(uint64_t runs, const std::string& faults,
-                                       const TestScope& scope) const {
-  if (faults.empty() && is_listed("switch", scope.untried)) {
+                                       const std::vector<std::string>& untried) const {
+  if (faults.empty() && is_listed("switch", untried)) {
     return row("not tried", "switches between threads, which expose races") +
            next_row(campaign_flags(runs, "switch"));
   }
@@ -225,8 +251,7 @@ Blocks LoneCommandReport::log_row(const std::string& folder) const {
   return command_row("output", folder.empty() ? "" : folder + "/node-logs/job.log");
 }
 
-Blocks LoneCommandReport::failure_text(const api::SavedFailure& saved, const std::string& again,
-                                       bool is_only_one) const {
+Blocks LoneCommandReport::failure_text(const api::SavedFailure& saved, bool is_only_one) const {
   const DistinctFailure& failure = saved.failure;
   const Violation& shown = saved.steps.empty() ? failure.violation : saved.steps.violation;
   api::SavedFailure with_stacks = saved;
@@ -235,74 +260,38 @@ Blocks LoneCommandReport::failure_text(const api::SavedFailure& saved, const std
                last_state_lines(with_stacks) + needed_stall_rows(saved.steps) +
                misplaced_flag_row(job_.program);
   out += row("warning", saved.trouble);
-  if (saved.repro.empty()) return out + command_row("reproduce", again);
+  std::error_code ignored;  // an interrupt may have left no time to store the run
+  const bool is_shown = is_only_one && !results_.empty() && !saved.shrunk &&
+                        std::filesystem::exists(results_ + "/timeline.txt", ignored);
+  if (saved.repro.empty())
+    return out + log_row(is_shown ? results_ : "") + command_row("reproduce", failure.seed_command);
   // The results folder has a shorter name, and stands for its only repro.
   const bool is_stored = is_only_one && !results_.empty() && job_.command.repros.folder.empty() &&
                          job_.command.files.repro.empty();
   const CommandLine replay =
       suggested_command(job_.registry, "replay", is_stored ? results_ : saved.repro);
-  std::error_code ignored;  // an interrupt may have left no time to store the run
-  const bool has_its_log =
-      is_stored && !saved.shrunk && std::filesystem::exists(results_ + "/timeline.txt", ignored);
-  return out + log_row(has_its_log ? results_ : saved.evidence) +
+  return out + log_row(is_stored && is_shown ? results_ : saved.evidence) +
          command_row("reproduce", command_last(replay)) + command_debug_row(replay);
 }
 
-Blocks LoneCommandReport::rows_of_seed(const programs::TestRun& test, const std::string& /*again*/,
-                                       bool shows_refusals) const {
+Blocks LoneCommandReport::rows_of_run(const programs::TestRun& test, RunReport /*run*/,
+                                      const std::string& /*again*/, bool fails_always) const {
   const RunResult& result = test.run.result;
   if (result.verdict == Verdict::pass) {
-    return row("seed " + std::to_string(result.seed),
-               "took " + format_seconds(result.virtual_time.ns) + " of virtual time") +
-           leak_check_row(result.probes) + log_row(results_);
+    return row(fmt::format("seed {}", result.seed), "took {} of virtual time",
+               format_seconds(result.virtual_time.ns)) +
+           leak_check_row(result.probes) + log_row(results_).only_in(Medium::terminal);
   }
   Blocks out = stack_paragraphs(test, {});
   for (const std::string& remark : test.remarks) out += remark_row(remark);
-  if (shows_refusals) out += refused_host_rows(test.run);
+  if (fails_always || job_.command.has_one_run()) out += refused_host_rows(test.run);
   return out;
 }
 
-Document LoneCommandReport::of_run(const programs::TestRun& test, const std::string& again,
-                                   RunReport report, const TestEnding& /*ending*/) const {
-  const api::RunOutcome& run = test.run;
-  const Blocks rows = rows_of_seed(test, again, true);
-  const ArgumentList flags = campaign_flags(100, faults_of_command(run.scenario));
-  const Blocks slowdown = slowdown_rows(run.result.probes, flags);
-  Document out = run_document(report, palette_);
-  std::string& summary = out.conclusion.summary;
-  if (run.status == api::Status::passed) {
-    summary = "the command exited with 0 in this one schedule, so it may still be flaky";
-    out.blocks = rows + next_row(flags);
-  } else if (const Violation* violation = run.violation()) {
-    api::SavedFailure saved = test.saved;  // an interrupt may have left it empty
-    saved.failure.violation = *violation;
-    if (run.status == api::Status::failed) summary = "the command failed";
-    out.blocks = failure_text(saved, again, true) + rows + next_row(flags) + slowdown;
-  } else if (run.result.undecided.empty()) {
-    out.blocks = rows;
-  } else {
-    summary = run.result.undecided_cause.signature == cluster::kChargedForWork
-                  ? "the command failed, perhaps only because it was slowed down"
-                  : "the command did not finish";
-    out.blocks = command_end_text(run.result.seed, run.result.undecided) + rows +
-                 log_row(results_) + command_row("reproduce", again) + slowdown;
-  }
-  return out;
-}
-
-Document LoneCommandReport::of_campaign(const FuzzReport& report, const Blocks& seed_rows,
-                                        const TestEnding& ending) const {
-  const ScenarioOutcome& outcome = report.outcome.scenarios.front();
+Document LoneCommandReport::document_of(const TestOutcome& test, FuzzReport report) const {
+  const ScenarioOutcome& outcome = test.tally();
   const std::string faults = faults_of_command(report.scenarios.front().scenario);
-  Blocks out;
-  const auto is_in_all_runs = [&](const auto& failure) { return failure.count == outcome.runs; };
-  if (fails_always(outcome) &&
-      std::all_of(outcome.failures.begin(), outcome.failures.end(), is_in_all_runs)) {
-    out += Paragraph{std::string("Every run failed in the same way. ") +
-                     (faults.empty() ? "If the command can pass outside Ordain, try --date now, "
-                                       "and pass on its variables with --env."
-                                     : "Check that the command passes without --faults.")};
-  }
+  Blocks out = fails_alike_paragraph(outcome, faults);
   const std::vector<const SavedFailure*> failures = primary_failures(report);
   std::set<std::string> shown;
   for (const SavedFailure* each : failures) {
@@ -311,7 +300,7 @@ Document LoneCommandReport::of_campaign(const FuzzReport& report, const Blocks& 
     if (failure.repeats_tests)
       failure.violation.reason = with_new_lines_only(failure.violation, shown);
     for (const auto& [words, line] : quoted_output_of(each->failure.violation)) shown.insert(words);
-    out += failure_text(saved, failure.seed_command, report.failures.size() == 1);
+    out += failure_text(saved, report.failures.size() == 1);
     if (failures.size() > 1) {
       out += row(failure.is_undecided() ? "undecided" : "failed",
                  count(failure.count, "run") + " in this way");
@@ -326,18 +315,27 @@ Document LoneCommandReport::of_campaign(const FuzzReport& report, const Blocks& 
   }
   if (outcome.failures.size() > 1) out += test_group_rows(test_groups(outcome));
   for (const auto& [seed, what] : outcome.nondeterministic)
-    out += row("differs", "seed " + std::to_string(seed) + ", " + what);
+    out += row("differs", "seed {}, {}", seed, what);
   if (!outcome.nondeterministic.empty() && !job_.command.repros.folder.empty()) {
     out += row("hint", "If the command searches its folder, keep the files of --out elsewhere.");
   }
-  out += row("ran", "{} in {}", count(outcome.runs, "run"),
-             approximate_duration(milliseconds(report.outcome.wall_ms)))
-             .only_in(Medium::terminal) +
-         seed_rows;
-  out += report.conclusion.passed()
-             ? untried_rows(outcome.runs, faults, ending.scope)
-             : slowdown_rows(outcome.probes, campaign_flags(outcome.runs, faults));
-  return {report.conclusion, out};
+  // One run cannot tell how often the command fails.
+  const bool is_only_run = job_.command.has_one_run() && outcome.runs == 1;
+  const ArgumentList flags = campaign_flags(is_only_run ? 100 : outcome.runs, faults);
+  if (is_only_run) {
+    out += test.shown.rows +
+           (test.has_passed() || has_violation(outcome) ? next_row(flags) : Blocks());
+  } else {
+    out += row("ran", "{} in {}", count(outcome.runs, "run"),
+               approximate_duration(milliseconds(report.outcome.wall_ms)))
+               .only_in(Medium::terminal) +
+           test.shown.rows;
+    if (test.has_passed()) out += untried_rows(outcome.runs, faults, test.untried);
+  }
+  if (!test.has_passed()) out += slowdown_rows(outcome.probes, flags);
+  return {with_summary(report.conclusion,
+                       is_only_run ? summary_of_only_run(test) : summary_of_runs(report)),
+          out};
 }
 
 }  // namespace ordain::cli

@@ -14,19 +14,15 @@ class LoneCommandReport final : public TestReport {
   using TestReport::TestReport;
 
   std::string while_searching(const api::SavedFailure& saved) override;
-  Document of_run(const programs::TestRun& test, const std::string& again, RunReport report,
-                  const TestEnding& ending) const override;
-  Blocks rows_of_seed(const programs::TestRun& test, const std::string& again,
-                      bool shows_refusals) const override;
-  std::string summary_of(const FuzzReport& report) const override;  // the share of failed runs
-  Document of_campaign(const FuzzReport& report, const Blocks& seed_rows,
-                       const TestEnding& ending) const override;
+  Blocks rows_of_run(const programs::TestRun& test, RunReport run, const std::string& again,
+                     bool fails_always) const override;
+  Document document_of(const TestOutcome& test, FuzzReport campaign) const override;
 
  private:
-  Blocks failure_text(const api::SavedFailure& saved, const std::string& again,
-                      bool is_only_one) const;
+  Blocks failure_text(const api::SavedFailure& saved, bool is_only_one) const;
   ArgumentList campaign_flags(uint64_t runs, const std::string& faults) const;
-  Blocks untried_rows(uint64_t runs, const std::string& faults, const TestScope& scope) const;
+  Blocks untried_rows(uint64_t runs, const std::string& faults,
+                      const std::vector<std::string>& untried) const;
   Blocks next_row(const ArgumentList& flags) const;
   Blocks slowdown_rows(const std::map<std::string, uint64_t>& probes,
                        const ArgumentList& flags) const;

@@ -7,7 +7,9 @@
 #include "sim/core/output.h"
 #include "sim/disk/disk_effect.h"
 #include "sim/explore/campaign/seed_token.h"
+#include "sim/explore/campaign/tally.h"
 #include "sim/run/export/event_text.h"
+#include "tools/cli/campaign_end.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/reports/failure_report.h"
 #include "tools/cli/reports/fault_words.h"
@@ -188,55 +190,64 @@ std::string seed_of_test(const TestCommand& command, const Scenario& scenario) {
   return is_seed_token(command.seed.text) ? command.seed.text : std::to_string(scenario.seed);
 }
 
-Blocks TestReport::results_row() const { return command_row("results", results_); }
+// Its name has the time of day.
+Blocks TestReport::results_row() const {
+  return command_row("results", results_).only_in(Medium::terminal);
+}
 
-Document TestReport::of_run(const programs::TestRun& test, const std::string& /*again*/,
-                            RunReport report, const TestEnding& ending) const {
-  const api::RunOutcome& run = test.run;
+Blocks TestReport::rows_of_run(const programs::TestRun& test, RunReport run,
+                               const std::string& again, bool /*fails_always*/) const {
   const api::SavedFailure& saved = test.saved;
-  const bool passed = ending.has_passed;
-  // A cluster's timeline has little but its faults. Other timelines are too long for a pass.
-  if (report.shown != nullptr || (passed && !run.names.groups().is_cluster_file()))
-    report.timeline = {};
+  const RunResult& result = run.result;
   const Blocks stacks = stack_paragraphs(test, stored_replay(job_, results_));
   const Blocks setup = test.setup.nodes.empty() ? Blocks() : setup_section(test.setup) + Gap{};
   // At a limit of the runner, as in an endless loop, the stack is the explanation.
-  const bool is_at_limit = run.result.undecided_cause.kind == UndecidedKind::size_limit;
-  report.timeline = (is_at_limit ? stacks + setup : setup + stacks) + report.timeline;
-  report.workload_statistics = workload_lines(test) + last_state_lines(saved) +
-                               row("seed", seed_of_test(job_.command, run.scenario)) +
-                               continue_lines(job_.registry, saved) +
-                               cited_history_line(saved, run.scenario);
-  Document out = run_document(report, palette_);
-  out.blocks += software_lines(job_.cluster) + command_row("evidence", saved.evidence) +
-                ending.page_row + results_row();
-  if (!passed) return out;
-  out.blocks += untried_lines(ending.scope.untried, run.scenario.nodes) +
-                row("next", "this was one schedule; add --runs 20{}",
-                    test.measures.test.has_faults ? " to try others" : ", and --faults auto");
-  return out;
+  const bool is_at_limit = result.undecided_cause.kind == UndecidedKind::size_limit;
+  Blocks out = set_apart(is_at_limit ? stacks + setup : setup + stacks);
+  const Blocks why = row("why", run.why != nullptr ? run.why->cause : "") +
+                     command_row("counterfactual", run.without);
+  if (!job_.command.has_one_run()) {
+    if (!saved.steps.empty()) return out + workload_lines(test) + why;
+    return out + Gap{} + command_row(fmt::format("seed {}", result.seed), again) +
+           row("undecided", result.undecided) + workload_lines(test) + why;
+  }
+  // A cluster's timeline has little but its faults. Other timelines are too long for a pass.
+  const bool passed = run.conclusion.passed() && result.verdict == Verdict::pass;
+  if (!saved.steps.empty()) {
+    run.shows_other_run = true;
+  } else if (run.shown != nullptr) {  // --why has found steps
+    out += set_apart(StepList{*run.shown, run.shows_other_run ? "shrunk" : ""});
+  } else if (!passed || run.names.groups().is_cluster_file()) {
+    out += set_apart(run.timeline);
+  }
+  run.workload_statistics =
+      workload_lines(test) + row("seed", seed_of_test(job_.command, run.scenario));
+  run.verified = false;  // a worker describes its run before it repeats it
+  return out + Gap{} + why + statistics_rows(run, job_.palette) +
+         command_row("reproduce", saved.repro.empty() ? again : "");
 }
 
-Blocks TestReport::rows_of_seed(const programs::TestRun& test, const std::string& again,
-                                bool /*fails_always*/) const {
-  const RunResult& result = test.run.result;
-  Blocks text = stack_paragraphs(test, stored_replay(job_, results_));
-  if (!test.setup.nodes.empty()) text += setup_section(test.setup) + Gap{};
-  if (test.saved.steps.empty()) text += command_row("seed " + std::to_string(result.seed), again);
-  if (!text.empty()) text = Gap{} + text;
-  if (!result.undecided.empty() && test.saved.steps.empty())
-    text += row("undecided", result.undecided);
-  text += workload_lines(test);
-  if (test.run.cause) text += row("why", test.run.cause->text());
-  return text;
-}
-
-Document TestReport::of_campaign(const FuzzReport& report, const Blocks& seed_rows,
-                                 const TestEnding& ending) const {
-  Document out = fuzz_document(report);
-  out.blocks += seed_rows + software_lines(job_.cluster) + ending.page_row + results_row();
-  if (ending.has_passed)
-    out.blocks += untried_lines(ending.scope.untried, report.scenarios.front().scenario.nodes);
+Document TestReport::document_of(const TestOutcome& test, FuzzReport campaign) const {
+  const Scenario& scenario = campaign.scenarios.front().scenario;
+  const ScenarioOutcome& tally = test.tally();
+  Blocks rows = test.shown.rows;
+  if (job_.command.has_one_run() && !rows.empty()) {
+    campaign.only_run =
+        std::exchange(rows, {}) +
+        verified_row(scenario, tally.verified > 0 && tally.nondeterministic.empty());
+  }
+  Document out = fuzz_document(campaign);
+  // A timeline without a violation does not end with the result, so the verdict is repeated.
+  if (campaign.only_run && !test.has_passed() && !has_violation(tally))
+    out.blocks = VerdictLine{} + out.blocks + Gap{} + VerdictLine{};
+  out.blocks += rows + software_lines(job_.cluster) + index_row(test.campaign, test.repro_folder) +
+                results_row();
+  if (!test.has_passed()) return out;
+  out.blocks += untried_lines(test.untried, scenario.nodes);
+  if (!campaign.only_run) return out;
+  const bool has_faults = !scenario.faults.empty() || !scenario.swarm.empty();
+  out.blocks += row("next", "this was one schedule; add --runs 20{}",
+                    has_faults ? " to try others" : ", and --faults auto");
   return out;
 }
 

@@ -1,27 +1,34 @@
-// The text and JSON that `ordain test` adds to the reports of `run` and `fuzz`.
+// The outcome of `ordain test`, and what its report adds to that of `fuzz`.
 #pragma once
 
 #include <string>
 
+#include "tools/cli/fuzz_report.h"
 #include "tools/cli/reports/fuzz_notices.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/terminal.h"
 #include "tools/cli/whole/harness/command.h"
 #include "tools/programs/harness_run.h"
-#include "tools/report/pages/index_page.h"
 
 namespace ordain::cli {
 
-// The limits of a test's result.
-struct TestScope {
-  std::vector<std::string> untried{};  // the words of --faults that no run had
+// Describes the run whose files are in the results folder.
+struct ShownRun {
+  Blocks rows{};
+  std::string brief{};    // see Document::brief
+  std::string members{};  // of the report's JSON object; empty if no run is described
+  std::vector<std::string> warnings{};
 };
 
-// What a report says of the whole test.
-struct TestEnding {
-  bool has_passed = false;
-  TestScope scope;
-  Blocks page_row;  // names the index or a failure's page, if there is one
+struct TestOutcome {
+  api::FuzzOutcome campaign;
+  ShownRun shown{};
+  std::string repro_folder{};
+  std::vector<std::string> untried{};  // the words of --faults that no run had
+
+  const ScenarioOutcome& tally() const { return campaign.campaign.scenarios.front(); }
+  // A violation that the scenario expects is no pass of the program.
+  bool has_passed() const { return campaign.conclusion.passed() && tally().failures.empty(); }
 };
 
 // The text of a test of servers and their clients. LoneCommandReport replaces it for a command.
@@ -40,23 +47,15 @@ class TestReport {
     return notices_.before_reruns(saved);
   }
 
-  // `again` is the `ordain test` that repeats the run.
-  virtual Document of_run(const programs::TestRun& test, const std::string& again, RunReport report,
-                          const TestEnding& ending) const;
-  // Describes the run of a campaign whose files are in the results folder.
-  virtual Blocks rows_of_seed(const programs::TestRun& test, const std::string& again,
-                              bool fails_always) const;
-  virtual std::string summary_of(const FuzzReport& report) const {
-    return report.conclusion.summary;
-  }
-  virtual Document of_campaign(const FuzzReport& report, const Blocks& seed_rows,
-                               const TestEnding& ending) const;
+  // Returns ShownRun::rows. `again` is the `ordain test` that repeats the run.
+  virtual Blocks rows_of_run(const programs::TestRun& test, RunReport run, const std::string& again,
+                             bool fails_always) const;
+  virtual Document document_of(const TestOutcome& test, FuzzReport campaign) const;
 
   Blocks results_row() const;
 
  protected:
   const JobOf<TestCommand>& job_;
-  const Palette& palette_ = job_.palette;
   const std::string results_;
 
  private:

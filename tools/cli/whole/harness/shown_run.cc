@@ -1,4 +1,4 @@
-// Makes, examines and reports one run of `ordain test`.
+// Makes and describes the run of `ordain test` whose files are in the results folder.
 #include <ordain/load.h>
 
 #include "sim/base/text_encoding.h"
@@ -7,16 +7,13 @@
 #include "sim/scenario/teller.h"
 #include "tools/api/run_steps.h"
 #include "tools/api/save_failures.h"
-#include "tools/cli/fuzz_report.h"
 #include "tools/cli/reports/command_report.h"
-#include "tools/cli/reports/failure_report.h"
 #include "tools/cli/reports/json_report.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/told_run.h"
 #include "tools/cli/whole/harness/job.h"
 #include "tools/cli/whole/harness/report.h"
-#include "tools/cli/whole/harness/software.h"
 #include "tools/files/file_kinds.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/read_file.h"
@@ -24,17 +21,16 @@
 #include "tools/programs/failure_evidence.h"
 #include "tools/programs/reuse.h"
 #include "tools/programs/store_files.h"
-#include "tools/report/pages/failure_page.h"
 
 namespace ordain::cli {
 // Saves a single run's violation at once, as a campaign does during its search.
 void TestJob::save_early(programs::TestRun& test) {
   const api::RunOutcome& run = test.run;
+  test.saved.failure.first.token = seed_of_test(command, scenario_);
   if (run.violation() == nullptr) return;
-  DistinctFailure& failure = test.found.scenarios.front().failures.front();
-  try_environment(failure, "");
-  failure.first.token = seed_of_test(command, scenario_);
-  api::save_as_found({{run.scenario, ""}}, registry, test.found, repros_, warn);
+  try_environment(test.saved.failure, "");
+  api::save_as_found({{run.scenario, ""}}, registry, programs::first_violation_of(test), repros_,
+                     warn);
   const std::string& named = command.files.repro;
   if (!named.empty() && named_descriptor(named) < 0 && !is_stream(named)) {
     output_errors.attempt([&] {
@@ -111,58 +107,67 @@ programs::TestRun TestJob::simulate(const Scenario& seeded, const Conclusion* ca
     output_errors.attempt([&] { programs::keep_node_files(run, *results_); });
   }
   programs::write_verdict(test, *results_);
-  if (campaign == nullptr) page_ = files_.page_of(run, own_command(), test.saved);
   display_.finish();
   if (!command.settings.empty()) printer.warn(warnings_about(scenario_, run.warnings));
   return test;
 }
 
-Report TestJob::one_run() {
-  programs::TestRun test = simulate(scenario_);
-  test.setup = setup_.finish(test.run, test.saved);
-  const api::RunOutcome& run = test.run;
-  api::SavedFailure& saved = test.saved;
-  warn_of(warnings_of(test));
-  if (!saved.trouble.empty()) warn_of({saved.trouble});
-  if (!saved.repro.empty())
-    saved.failure.again = command_last(suggested_command(registry, "replay", saved.repro));
-
-  const CommandLine again = seed_command(seed_of_test(command, scenario_));
-  RunReport shown =
-      report_of(registry, run, saved.repro.empty() ? command_last(again) : saved.failure.again,
-                variable_command(*this, run, command.seed.text, again));
-  shown.verified = test.verified;
-  if (!saved.steps.empty()) {
-    shown.shows_other_run = true;
-    shown.shown = &saved.steps;
-  }
-  if (is_seed_token(command.seed.text)) shown.seed_token = command.seed.text;
-  const bool passed = run.status == api::Status::passed && run.result.verdict == Verdict::pass;
-  warn_of_named_faults(run.conclusion);
-  const TestScope scope = scope_of(run.conclusion.evidence, run.result.probes);
+ShownRun TestJob::describe(const programs::TestRun& test, const std::string& again,
+                           bool fails_always) const {
+  const api::SavedFailure& saved = test.saved;
+  RunReport run =
+      report_of(registry, test.run, saved.repro.empty() ? again : saved.failure.again,
+                variable_command(*this, test.run, command.seed.text,
+                                 seed_command(seed_of_test(command, test.run.scenario))));
+  run.verified = test.tally.verified > 0;
+  if (is_seed_token(command.seed.text)) run.seed_token = command.seed.text;
+  if (command.has_one_run()) run.timeline = Drawing{story_->text(test.run.violation())};
   const auto members = [&](JsonWriter& out) {
-    write_members(out, shown);
-    write_repro_members(out, saved);
-    write_software_members(out, cluster);
+    if (!command.is_campaign()) {
+      write_members(out, run);
+      write_repro_members(out, saved);
+      out.field("wall_ms", stopwatch_.ms());
+    }
     write_test_members(out, test, results_->path());
-    if (passed) out.field("untried_faults", scope.untried);
-    out.field("wall_ms", stopwatch_.ms());
   };
-  const std::string page = report::page_of_failure(saved);
-  const TestEnding ending{passed, scope, report::is_result_page(page) ? page_row(page) : Blocks()};
-  shown.timeline = Drawing{story_->text(run.violation())};
-  Report out = report_for_store(report_->of_run(test, command_last(again), shown, ending), members);
-  if (run.divergence) out.errors = divergence_text(*run.divergence, run.names);
-  junit_.add_junit(out, shown);
+  // The report of a cluster lists the remarks.
+  const bool lists_remarks = scenario_.nodes.is_cluster_file() && output.is_full_text();
+  return {report_->rows_of_run(test, run, again, fails_always),
+          command.has_one_run() ? brief_of(run) : "", json_members(members),
+          lists_remarks ? std::vector<std::string>() : test.remarks};
+}
+
+// Describes the run that simulate() has made, once its failure is final.
+ShownRun TestJob::describe_simulated(programs::TestRun& test, const api::FuzzOutcome& campaign,
+                                     const api::SavedFailure* saved) {
+  const std::string again = saved != nullptr ? saved->failure.seed_command : own_command();
+  if (saved != nullptr) test.saved = *saved;
+  test.setup = setup_.finish(test.run, test.saved);
+  page_ = files_.page_of(test.run, again, test.saved);
+  return describe(test, again, fails_always(campaign.campaign.scenarios.front()));
+}
+
+// A single run needs no worker, and it can serve a token. It keeps its own conclusion, because a
+// search demands more: that each named fault occurs, for example.
+TestOutcome TestJob::search_in_process() {
+  programs::TestRun test = simulate(scenario_);
   api::FuzzOutcome campaign;
-  campaign.scenarios = {{run.scenario, ""}};
-  campaign.campaign = test.found;
-  ScenarioOutcome& tally = campaign.campaign.scenarios.emplace_back();
-  tally.runs = 1;
-  tally.probes = run.result.probes;
-  tally.evidence = run.conclusion.evidence;
-  out.saves.push_back(index_of(campaign));
-  return deliver(std::move(out));
+  campaign.scenarios = {{test.run.scenario, ""}};
+  campaign.campaign.interrupted = test.run.status == api::Status::interrupted;
+  auto& failures = campaign.campaign.scenarios.emplace_back(test.tally).failures;
+  if (!failures.empty()) {
+    failures.front() = test.saved.failure;
+    campaign.failures = {test.saved};
+  }
+  api::set_conclusion(campaign, test.run.conclusion);
+  set_commands(campaign);
+  ShownRun shown =
+      describe_simulated(test, campaign, failures.empty() ? nullptr : campaign.failures.data());
+  // The object of `run` has no key for it.
+  if (!test.saved.trouble.empty() && !output.is_full_text())
+    shown.warnings.push_back(test.saved.trouble);
+  if (test.run.divergence) printer.note(divergence_text(*test.run.divergence, test.run.names));
+  return {std::move(campaign), std::move(shown)};
 }
 
 }  // namespace ordain::cli
