@@ -144,6 +144,9 @@ add_test(NAME requests.own_timeouts
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/requests/networks_test.py $<TARGET_FILE:caller_project> --own)
 set_tests_properties(requests.oracle requests.networks requests.own_timeouts
   PROPERTIES LABELS requests TIMEOUT 600)
+add_test(NAME formats.agree
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/formats/formats_test.py $<TARGET_FILE:ordain>)
+set_tests_properties(formats.agree PROPERTIES LABELS formats TIMEOUT 600 SKIP_RETURN_CODE 77)
 add_executable(echo_project omissions/echo.cpp)
 target_link_libraries(echo_project PRIVATE tools_authoring ${unit_engines_links})
 ordain_area(omissions echo_project)
