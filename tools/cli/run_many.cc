@@ -60,6 +60,7 @@ Document seeds_document(const RunJob& job, const api::SeedsOutcome& outcome,
   out += row("ran", "{} in {}", count(outcome.events, "event"),
              approximate_duration(milliseconds(wall_ms)))
              .only_in(Medium::terminal) +
+         row("ran", count(outcome.events, "event")).only_in(Medium::file) +
          unfinished_row(unfinished);
   if (!outcome.failures.empty()) {
     const RunResult& first = outcome.failures.front().result;

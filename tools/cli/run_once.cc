@@ -44,11 +44,12 @@ std::string repeating_command(const RunJob& job, const Scenario& run, bool has_d
 ToldRunOptions printing_options(const RunJob& job, const Scenario& run) {
   ToldRunOptions out = job.command.told;
   if (is_seed_token(job.command.seed.text)) out.seed_token = job.command.seed.text;
+  out.has_junit = !job.command.junit.empty();
   ScenarioRequest changes = job.command.scenario.request;
   changes.mutants.clear();
   out.changes = shell_text(api::request_arguments(changes));
   // A story, or a scenario that is written to show a violation, reads better as a timeline.
-  out.counterexample = out.is_brief(run) && !out.why && job.output.is_full_text() && !run.story &&
+  out.counterexample = out.is_brief(run) && !out.why && out.shows_document() && !run.story &&
                        run.nodes.subject() == TestSubject::protocol &&
                        run.expect.verdict != Verdict::violation;
   return out;
@@ -65,7 +66,7 @@ Report run_and_report(RunJob& job, const PreparedRun& prepared) {
   platform::show_next_run();
   const api::RunOutcome run = api::run(job.registry, prepared, options);
 
-  std::string timeline;
+  Blocks timeline;
   job.output_errors.attempt([&] { timeline = printer.finish(run, true); });
   std::optional<CommandLine> variable;
   if (run.cause && !job.output.quiet)
@@ -73,7 +74,7 @@ Report run_and_report(RunJob& job, const PreparedRun& prepared) {
   RunReport report = report_of(
       job.registry, run, repeating_command(job, scenario, run.divergence.has_value()), variable);
   report.verified = options.verify && !run.divergence;
-  report.timeline = Drawing{timeline};
+  report.timeline = timeline;
   report.is_brief = told.is_brief(scenario) && !needs_timeline(run);
   report.seed_token = told.seed_token;
   report.verbose = told.verbose;

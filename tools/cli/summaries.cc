@@ -91,8 +91,8 @@ std::string Summaries::text(const Names& names, const Palette& palette, Rows row
   return out.empty() ? out : "\n" + out;
 }
 
-std::string Summaries::clients_row(const Palette& palette) const {
-  if (invoked_ == 0) return "";
+Blocks Summaries::clients_row() const {
+  if (invoked_ == 0) return {};
   std::string text = count(invoked_, "operation") + ": " + std::to_string(ok_) + " succeeded";
   uint64_t completed = ok_;
   for (const auto& [phrase, times] : failures_) {
@@ -101,7 +101,7 @@ std::string Summaries::clients_row(const Palette& palette) const {
   }
   if (invoked_ > completed)
     text += ", " + std::to_string(invoked_ - completed) + " with unknown outcome";
-  return labelled_list(palette, "clients", text);
+  return list_row("clients", text);
 }
 
 std::vector<SummaryBar> Summaries::tasks(const Groups& groups) const {

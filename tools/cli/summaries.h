@@ -9,6 +9,7 @@
 #include "sim/check/summary.h"
 #include "sim/run/export/names.h"
 #include "sim/scenario/scenario.h"
+#include "tools/cli/document_text.h"
 #include "tools/cli/terminal.h"
 
 namespace ordain::cli {
@@ -22,7 +23,7 @@ class Summaries {
   std::string text(const Names& names, const Palette& palette, Rows rows = Rows::all) const;
   std::vector<SummaryBar> tasks(const Groups& groups) const;  // with the world's node numbers
   // Returns the row of the operations that no protocol's summary counts; "" without any.
-  std::string clients_row(const Palette& palette) const;
+  Blocks clients_row() const;
 
  private:
   friend class RunPrinter;

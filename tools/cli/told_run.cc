@@ -43,7 +43,7 @@ CommandLine variable_command(const Job& job, const api::RunOutcome& run, const s
 RunPrinter::RunPrinter(const Job& job, const Scenario& scenario, const ToldRunOptions& options)
     : job_(job),
       options_(options),
-      prints_(options.output.is_full_text()),
+      describes_(options.shows_document()),
       is_brief_(options.is_brief(scenario)),
       may_print_timeline_(!is_brief_ ||
                           (scenario.nodes.subject() != TestSubject::protocol && !scenario.story)),
@@ -72,7 +72,7 @@ api::RunOptions RunPrinter::run_options() {
   out.keep_trace = files_.wants_trace();
   out.keep_history = files_.wants_history();
   out.keep_folders = files_.wants_folders();
-  out.keep_record = prints_ && is_brief_;
+  out.keep_record = describes_ && is_brief_;
   if (out.keep_record) {
     // Without numbered steps, a liveness failure is described by its traffic.
     const bool needs_all = files_.wants_events() || may_print_timeline_ || !options_.counterexample;
@@ -81,15 +81,15 @@ api::RunOptions RunPrinter::run_options() {
   }
   out.explain = options_.why && Job::may_repeat_failure();
   out.number_steps = options_.counterexample && Job::may_repeat_failure();
-  out.find_mutant_steps = !options_.output.quiet;
+  out.find_mutant_steps = describes_ || !options_.output.quiet;
   out.control = display_.control();
   out.on_start = [this](const Names& names) {
     names_.emplace(names);
     story_.emplace(*names_, phrases_.predicate, palette_, phrases_.shows_messages);
     standstill_.emplace(*names_);
-    if (prints_ && options_.has_header) job_.printer.stream(header_);
+    if (options_.output.is_full_text() && options_.has_header) job_.printer.stream(header_);
   };
-  if (prints_ || options_.verbose || files_.wants_events()) {
+  if (describes_ || options_.verbose || files_.wants_events()) {
     out.on_event = [this](const TraceEvent& event) { take(event); };
   }
   return out;
@@ -97,8 +97,8 @@ api::RunOptions RunPrinter::run_options() {
 
 void RunPrinter::take(const TraceEvent& event) {
   files_.take(event, *names_);
-  if (!prints_ && !options_.verbose) return;
-  if (prints_) summaries_.take(event, names_->groups());
+  if (!describes_ && !options_.verbose) return;
+  if (describes_) summaries_.take(event, names_->groups());
   if (!options_.verbose) {
     if (may_print_timeline_) story_->take(event);
     if (phrases_.shows_messages && event.kind == EventKind::log) note_log_line(event);
@@ -171,30 +171,32 @@ void RunPrinter::print_event(const TraceEvent& event) {
   job_.printer.stream_unflushed(verbose_line(event, *names_, phrases_.predicate, palette_));
 }
 
-std::string RunPrinter::overview(const api::RunOutcome& run) const {
+Blocks RunPrinter::overview(const api::RunOutcome& run) const {
   using enum Summaries::Rows;
-  std::string summary =
-      summaries_.text(*names_, palette_, has_swarm(run.scenario) ? first : without_tasks);
+  Blocks summary =
+      Drawing{summaries_.text(*names_, palette_, has_swarm(run.scenario) ? first : without_tasks)};
   const std::vector<SummaryBar> tasks = summaries_.tasks(names_->groups());
   if (run.result.violations.empty()) {  // the report's rows follow it
-    summary = (summary.empty() ? "\n" : summary) + summaries_.clients_row(palette_) +
-              late_crashes_row(run, tasks, palette_);
-    if (options_.changes.empty()) summary += stress_row(run, palette_);
+    summary = (summary.empty() ? Drawing{"\n"} : summary) + summaries_.clients_row() +
+              late_crashes_row(run, tasks);
+    if (options_.changes.empty()) summary += stress_row(run);
   }
   const std::string logs = log_rows(run.violation() != nullptr || !run.conclusion.passed());
-  summary += (summary.empty() && !logs.empty() ? "\n" : "") + logs;
+  summary += Drawing{(summary.empty() && !logs.empty() ? "\n" : "") + logs};
   RunReport report = report_of(job_.registry, run);
   report.is_brief = true;
   report.verified = true;  // reserves a line for that row, or for a replay's longer result
-  const std::string rest = header_ + summary + text_of(run_document(report, palette_), palette_);
-  return overview_text(run, tasks, summaries_.bundled(), rest, palette_) + summary;
+  const std::string rest =
+      header_ + text_of(summary, palette_) + text_of(run_document(report, palette_), palette_);
+  return Drawing{overview_text(run, tasks, summaries_.bundled(), rest, palette_)} + summary;
 }
 
-std::string RunPrinter::finish(const api::RunOutcome& run, bool stopped_at_violation) {
+Blocks RunPrinter::finish(const api::RunOutcome& run, bool stopped_at_violation) {
   display_.finish();
   file_watch_.reset();
-  std::string timeline = prints_ ? summaries_.text(*names_, palette_) : "";
-  if (prints_ && options_.verbose) {
+  Blocks shown;
+  std::string timeline = describes_ ? summaries_.text(*names_, palette_) : "";
+  if (options_.output.is_full_text() && options_.verbose) {
     const std::string idle = idle_timers_text(idle_timers_ + (timer_ ? 1 : 0), palette_);
     job_.printer.stream(idle + std::exchange(timeline, ""));
   } else if (!run.steps.empty() || (run.cause && !options_.timeline)) {
@@ -202,22 +204,24 @@ std::string RunPrinter::finish(const api::RunOutcome& run, bool stopped_at_viola
     const auto* summary = summaries_.bundled();
     const bool has_table = summary != nullptr && summary->tabulated_fact() != nullptr && !run.cause;
     timeline.erase(0, has_table ? 1 : timeline.size());
-  } else if (prints_ && is_brief_ && !needs_timeline(run)) {
-    timeline = overview(run) + standstill_rows(*standstill_, run.result, palette_);
-  } else if (prints_) {
+  } else if (describes_ && is_brief_ && !needs_timeline(run)) {
+    shown = overview(run);
+    timeline = standstill_rows(*standstill_, run.result, palette_);
+  } else if (describes_ && !options_.verbose) {
     timeline = story_->text(run.violation()) + standstill_rows(*standstill_, run.result, palette_) +
                timeline;
   }
+  shown += Drawing{timeline};
   files_.write_data(run.scenario, run.result, run.names);
   files_.write_folders(run.folders);
-  if (!files_.wants_repro()) return timeline;
+  if (!files_.wants_repro()) return shown;
   // A repro ends at its first violation, but a lenient replay goes on after it.
   if (run.violation() && !stopped_at_violation) {
     files_.write_repro(run.scenario, api::run(job_.registry, run.scenario).result, run.cause);
   } else {
     files_.write_repro(run.scenario, run.result, run.cause);
   }
-  return timeline;
+  return shown;
 }
 
 }  // namespace ordain::cli

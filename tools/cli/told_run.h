@@ -28,6 +28,12 @@ struct ToldRunOptions {
   bool timeline = false;        // prints the timeline and all statistics instead of the overview
   std::string changes = {};     // the options that may contradict the scenario's description
   bool has_header = true;
+  bool has_junit = false;
+
+  // Whether anything shows the whole document, so that the run must be described.
+  bool shows_document() const {
+    return output.is_full_text() || has_junit || !files.report.empty();
+  }
 
   bool is_brief(const Scenario& scenario) const {
     return !verbose && !timeline && !scenario.nodes.is_cluster_file();
@@ -48,13 +54,13 @@ class RunPrinter {
 
   api::RunOptions run_options();  // refer to this printer
   void note(const std::string& lines) { display_.note(lines); }
-  // Returns the timeline for RunReport; "" if it was printed during the run, or is not wanted.
-  std::string finish(const api::RunOutcome& run, bool stopped_at_violation);
+  // Returns the timeline for RunReport, unless it was printed during the run, or is not wanted.
+  Blocks finish(const api::RunOutcome& run, bool stopped_at_violation);
   RunOutputs& files() { return files_; }
 
  private:
   void take(const TraceEvent& event);
-  std::string overview(const api::RunOutcome& run) const;
+  Blocks overview(const api::RunOutcome& run) const;
   void note_log_line(const TraceEvent& event);
   std::string log_rows(bool quotes) const;
   void print_event(const TraceEvent& event);
@@ -63,7 +69,7 @@ class RunPrinter {
 
   const Job& job_;
   const ToldRunOptions& options_;
-  const bool prints_;
+  const bool describes_;
   const bool is_brief_;
   const bool may_print_timeline_;
   const Palette palette_;

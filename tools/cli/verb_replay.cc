@@ -72,7 +72,7 @@ class ReplayJob : public JobOf<ReplayCommand> {
  private:
   struct Replayed {
     api::ReplayOutcome outcome;
-    std::string timeline{};
+    Blocks timeline{};
     std::optional<programs::NodeStack> stack{};
     Save page{};
   };
@@ -280,7 +280,7 @@ Report ReplayJob::report_on(const Replayed& replayed) {
   shown.is_replayed = true;
   if (replayed.stack)
     shown.timeline = stack_lines(*replayed.stack, replay_command(run.scenario)) + Gap{};
-  shown.timeline += Drawing{replayed.timeline};
+  shown.timeline += replayed.timeline;
   shown.is_brief = told.is_brief(run.scenario) && !needs_timeline(run);
   shown.verbose = told.verbose;
   if (shown.shown != nullptr && !shown.shows_other_run)

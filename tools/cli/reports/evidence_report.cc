@@ -58,9 +58,9 @@ Blocks unreached_rows(const Evidence& evidence, const std::map<std::string, uint
   }
   lists.push_back(rare_steps_text(evidence));
   if (gaps <= kMostNamedGaps) return rows_under("coverage", lists);
-  return row("coverage", "not reached: {} (--format json lists them)", join(counts, ", "))
-             .only_in(Medium::terminal) +
-         rows_under("coverage", lists).only_in(Medium::file);
+  const std::string counted = "not reached: " + join(counts, ", ");
+  return row("coverage", counted + " (--format json lists them)").only_in(Medium::terminal) +
+         (row("coverage", counted) + rows_under("", lists)).only_in(Medium::file);
 }
 
 Blocks liveness_rows(const Evidence& evidence) {

@@ -137,9 +137,8 @@ bool needs_timeline(const api::RunOutcome& run) {
          (run.violation() != nullptr || !run.conclusion.passed());
 }
 
-std::string late_crashes_row(const api::RunOutcome& run, const std::vector<SummaryBar>& tasks,
-                             const Palette& palette) {
-  if (tasks.empty() || !run.scenario.swarm.empty()) return "";  // a swarm's row of faults says it
+Blocks late_crashes_row(const api::RunOutcome& run, const std::vector<SummaryBar>& tasks) {
+  if (tasks.empty() || !run.scenario.swarm.empty()) return {};  // a swarm's row of faults says it
   const Time end = chart_end(*run.record, tasks);
   bool has_early = false;
   std::set<NodeId> late;
@@ -148,22 +147,20 @@ std::string late_crashes_row(const api::RunOutcome& run, const std::vector<Summa
     has_early |= fault.from.time <= end;
     if (fault.from.time > end) late.insert(fault.node);
   }
-  if (late.empty()) return "";
-  return labelled(palette, "note",
-                  (has_early ? "" : "no crash hit a task: ") +
-                      node_list({late.begin(), late.end()}, run.names, ", ") +
-                      " crashed after the last task, which ended at " + format_seconds(end.ns));
+  if (late.empty()) return {};
+  return row("note", (has_early ? "" : "no crash hit a task: ") +
+                         node_list({late.begin(), late.end()}, run.names, ", ") +
+                         " crashed after the last task, which ended at " + format_seconds(end.ns));
 }
 
-std::string stress_row(const api::RunOutcome& run, const Palette& palette) {
+Blocks stress_row(const api::RunOutcome& run) {
   const Scenario& scenario = run.scenario;
   const BundledSystem* system = bundled_system(scenario.protocol);
   if (system == nullptr || !is_listed(scenario.name, listed_words(system->names)) ||
       scenario.repro() != nullptr || scenario.story || run.result.swarm.on.empty() ||
       2 * run.result.operations.ok >= run.result.operations.invoked)
-    return "";
-  return labelled(palette, "note",
-                  "this run is a stress test; --faults none shows the normal case");
+    return {};
+  return row("note", "this run is a stress test; --faults none shows the normal case");
 }
 
 std::string overview_text(const api::RunOutcome& run, const std::vector<SummaryBar>& tasks,

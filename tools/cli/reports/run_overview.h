@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/check/summary.h"
+#include "tools/cli/document_text.h"
 #include "tools/cli/terminal.h"
 
 namespace ordain::cli {
@@ -22,8 +23,7 @@ std::string overview_text(const api::RunOutcome& run, const std::vector<SummaryB
                           const Palette& palette);
 
 // These rows qualify the faults of a run, and are usually empty.
-std::string late_crashes_row(const api::RunOutcome& run, const std::vector<SummaryBar>& tasks,
-                             const Palette& palette);
-std::string stress_row(const api::RunOutcome& run, const Palette& palette);
+Blocks late_crashes_row(const api::RunOutcome& run, const std::vector<SummaryBar>& tasks);
+Blocks stress_row(const api::RunOutcome& run);
 
 }  // namespace ordain::cli
