@@ -402,16 +402,16 @@ Scenario load_generated(const Registry& registry, const Value& tree,
 }
 
 // Returns the words of --faults for those of --nemesis. Only a power loss shows what a failed
-// sync has lost, and a network that delays datagrams may also repeat them.
+// sync has lost. A network that delays datagrams may also repeat them, but need not.
 std::vector<std::string> translated_words(const FaultSelection& nemesis,
-                                          const ClusterDefaults* file) {
+                                          const ClusterDefaults* file, FaultScope scope) {
   std::vector<std::string> out = nemesis.exact_words();
   const auto imply = [&](const char* word) {
     if (!is_listed(word, out)) out.emplace_back(word);
   };
   if (nemesis.has(NemesisKind::disk_error)) imply("crash");
   if (file == nullptr) return out;
-  if (nemesis.has(NemesisKind::delay)) imply("duplicate");
+  if (scope == FaultScope::allowed && nemesis.has(NemesisKind::delay)) imply("duplicate");
   // Some runs of a job must have only slow workers, so "auto" samples the kills that its file
   // lists.
   if (file->job != ClusterDefaults::Job::none && nemesis.has(NemesisKind::automatic) &&
@@ -422,14 +422,15 @@ std::vector<std::string> translated_words(const FaultSelection& nemesis,
 
 }  // namespace
 
-FaultSelection selected_faults(const TestFlags& flags, const ClusterDefaults* file) {
+FaultSelection selected_faults(const TestFlags& flags, const ClusterDefaults* file,
+                               FaultScope scope) {
   const TestSubject subject = file != nullptr ? TestSubject::cluster : TestSubject::workload;
   const auto defined = file != nullptr ? defined_fault_words(*file) : std::vector<std::string>{};
   std::vector<std::string> words = list_words(flags.nemesis);
   if (flags.fault_option == FaultOption::faults) {
     if (words.empty()) words.emplace_back();  // an error
   } else if (!flags.rules.has(quirk::kills_unlike_maelstrom)) {
-    words = translated_words({words, subject, defined, FaultOption::nemesis}, file);
+    words = translated_words({words, subject, defined, FaultOption::nemesis}, file, scope);
   } else {
     if (file == nullptr)
       std::ranges::replace(words, std::string("kill"), std::string("power-loss"));

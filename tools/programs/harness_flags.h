@@ -46,8 +46,12 @@ inline TestFlags flags_of_cluster_file() {
   return out;
 }
 
+// A test may inject the allowed faults, and cannot pass without the required ones.
+enum class FaultScope : uint8_t { allowed, required };
+
 // `file` is null for a Maelstrom program. Throws InputError.
-FaultSelection selected_faults(const TestFlags& flags, const ClusterDefaults* file);
+FaultSelection selected_faults(const TestFlags& flags, const ClusterDefaults* file,
+                               FaultScope scope = FaultScope::allowed);
 
 // Returns whether the test's faults depend on TestFlags::state.
 bool needs_stored_state(const TestFlags& flags, const ClusterDefaults* file);

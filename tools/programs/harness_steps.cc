@@ -48,12 +48,8 @@ Scenario TestPlan::load(const Registry& registry) const {
   TestFlags named = flags;
   if (out.rules().has(quirk::kills_unlike_maelstrom)) named.rules = out.rules();
   if (cluster && named.nemesis.empty() && !has_own_rules) named.nemesis = cluster->nemesis;
-  note_requested_kinds(out, selected_faults(named, cluster ? &*cluster : nullptr));
-  // `--nemesis delay` allows duplicates, so a run without one has still had what was named.
-  if (join(named.nemesis, ",").find("duplicat") == std::string::npos) {
-    std::erase_if(out.requested.rows,
-                  [](const NamedFault* row) { return row->kind == NemesisKind::duplicate; });
-  }
+  note_requested_kinds(out,
+                       selected_faults(named, cluster ? &*cluster : nullptr, FaultScope::required));
   out.requested.has_generated_rules = true;
   return out;
 }
