@@ -63,11 +63,18 @@ FaultSelection faults_of_request(const ScenarioRequest& request) {
   if (request.fault_option == FaultOption::faults) return request.selected_faults();
   std::vector<std::string> words = request.faults;
   std::replace(words.begin(), words.end(), std::string("kill"), std::string("power-loss"));
-  FaultSelection older(words, TestSubject::protocol, {}, FaultOption::nemesis);
-  if (request.is_for_token) return older;
-  throw InputError("--nemesis",
-                   Problem{"", "this option is only for older seed tokens and resume files", "",
-                           "use --faults " + join(older.exact_words(), ",")});
+  if (request.is_for_token) return {words, TestSubject::protocol, {}, FaultOption::nemesis};
+  Problem problem{"", "this option is only for older seed tokens and resume files", "",
+                  "use --faults"};
+  for (const FaultOption option : {FaultOption::nemesis, FaultOption::faults}) {
+    try {
+      const FaultSelection meant(words, TestSubject::protocol, {}, option);
+      problem.suggestion += " " + join(meant.exact_words(), ",");
+      break;
+    } catch (const InputError&) {  // --faults will name the word that it does not know
+    }
+  }
+  throw InputError("--nemesis", problem);
 }
 
 bool mentions_crash_point(const Value& tree) {

@@ -26,6 +26,9 @@ case_nemesis_is_refused() {
   exits 2 "$ORDAIN" fuzz raft --nemesis partition --resume new.resume
   warns 'use --faults partition'
   [[ ! -e new.resume ]]
+  exits 2 "$ORDAIN" run raft --nemesis banana
+  warns 'use --faults'
+  ! grep power-loss stderr || fail "it offers a word of --nemesis"
 }
 
 # Written faults stay, but the crashes that Ordain adds to a job over the user's file do not.
