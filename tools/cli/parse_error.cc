@@ -2,6 +2,7 @@
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "tools/cli/options.h"
 #include "tools/cli/options/help_examples.h"
 #include "tools/cli/options/program_options.h"
 #include "tools/cli/options/shipped_paths.h"
@@ -71,6 +72,20 @@ CommandError unexpected_word(const CLI::App& verb, const std::string& word) {
   return {problem};
 }
 
+// The parser gives an option's choices only as part of its type, as in "TEXT:{text,json}".
+std::optional<Problem> unknown_choice(const CLI::Option& option) {
+  const std::string type = option.get_type_name();
+  const size_t open = type.find('{');
+  if (open == type.npos) return std::nullopt;
+  const auto choices = split_at_commas(type.substr(open + 1, type.find('}') - open - 1));
+  for (const std::string& word : option.results()) {
+    if (is_listed(word, choices)) continue;
+    return Problem{option.get_name(), "unknown value " + to_json(shortened(word, 100)),
+                   "one of: " + join(choices, ", "), did_you_mean(word, choices)};
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 CommandError explain(const CLI::App& app, const CLI::ParseError& error,
@@ -85,6 +100,9 @@ CommandError explain(const CLI::App& app, const CLI::ParseError& error,
     const bool is_option = word.starts_with('-') && word.find_first_not_of("-0123456789.") <= 2;
     return is_option ? unknown_option(app, verb, NameAndValue(word).name)
                      : unexpected_word(verb, word);
+  }
+  for (const CLI::Option* option : verb.get_options()) {
+    if (const std::optional<Problem> problem = unknown_choice(*option)) return {*problem};
   }
   Problem problem{"", error.what(), "", ""};
   const CLI::Option* last = awaits_value(verb, arguments.back());

@@ -45,6 +45,14 @@ case_no_silent_option() {
   grep -q ' 1 passed' stdout
 }
 
+# A value that is none of an option's choices gets the nearest one.
+case_mistyped_choice() {
+  exits 2 "$ORDAIN" run plain.json --format jsn
+  grep -qF 'did you mean "json"' stderr
+  exits 2 "$ORDAIN" fuzz plain.json --format text --color=nevr
+  grep -qF 'did you mean "never"' stderr
+}
+
 # Each row has the option that its command would ignore, or that is malformed, and then the command.
 case_ignored_options() {
   mkdir two
