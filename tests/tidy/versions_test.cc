@@ -31,7 +31,7 @@ const std::vector<VersionSpelling> kVersionSpellings{
     // These ask what the format of a saved file could hold.
     {"is_earlier_engine(",
      {"sim/run/engine_version.h", "sim/scenario/loader.cc", "sim/explore/campaign/run_summary.cc",
-      "tools/api/replay_search.cc"}},
+      "tools/api/replay_search.cc", "tools/api/with_seed.cc"}},
     // The readers of files, saved runs and tokens, and the reports.
     {"::of_engine(",
      {"sim/scenario/", kTokenReader, "sim/explore/campaign/campaign_header.h",

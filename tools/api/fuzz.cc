@@ -18,6 +18,7 @@
 #include "sim/scenario/repro.h"
 #include "sim/scenario/swarm/cluster_size.h"
 #include "tools/api/loading/given_inputs.h"
+#include "tools/api/loading/scenario_names.h"
 #include "tools/api/requests.h"
 #include "tools/api/run_steps.h"
 #include "tools/api/save_failures.h"
@@ -50,8 +51,10 @@ Scenarios read_scenarios(const Registry& registry, const std::vector<std::string
     try {
       CampaignScenario& main =
           out.emplace_back(CampaignScenario{given.load_file(path, request), path});
-      if (!is_transient_path(path))
-        main.arguments = shell_word(path) + shell_text(request_arguments(request, inputs));
+      if (!is_transient_path(path)) {
+        main.arguments = shell_word(replaced_word(registry, path, request.replaced_folder)) +
+                         shell_text(request_arguments(request, inputs));
+      }
       main.is_as_given = decoding == Decoding::text;
       prepare_groups(main.scenario, registry);
       main.is_whole_system = whole_system_called(registry, path) != nullptr;
@@ -98,18 +101,20 @@ std::optional<Scenarios> read_as_older(const Registry& registry,
   const SavedCampaign saved = find_saved_campaign(options);
   if (saved.scenarios.empty() || !saved.rules().are_old()) return std::nullopt;
   request.is_for_token = true;
-  for (const ScenarioRequest& each : {request, with_rules(request, saved.rules())}) {
-    try {
-      Scenarios out = read_scenarios(registry, paths, each, inputs, Decoding::text, warn);
-      if (saved_scenarios(registry, campaign_file(options), saved, out)) return out;
-    } catch (const InputError&) {  // the caller reports today's error
+  for (const char* folder : kReplacedFolders) {
+    request.replaced_folder = folder;
+    for (const ScenarioRequest& each : {request, with_rules(request, saved.rules())}) {
+      try {
+        Scenarios out = read_scenarios(registry, paths, each, inputs, Decoding::text, warn);
+        if (saved_scenarios(registry, campaign_file(options), saved, out)) return out;
+      } catch (const InputError&) {  // the caller reports today's error
+      }
     }
   }
   return std::nullopt;
 }
 
-// If the file is that of another command, the scenarios stay, and run_campaign() refuses it. An
-// engine up to 0.4 read the raw bytes of its inputs.
+// If the file is that of another command, the scenarios stay, and run_campaign() refuses it.
 void continue_saved_campaign(const Registry& registry, LoadedCampaign& loaded,
                              CampaignOptions& options) {
   const SavedCampaign saved = find_saved_campaign(options);
@@ -118,10 +123,11 @@ void continue_saved_campaign(const Registry& registry, LoadedCampaign& loaded,
   refuse_newer_engine(campaign_file(options), saved.engine);
   const std::string& file = campaign_file(options);
   std::optional<Scenarios> found = saved_scenarios(registry, file, saved, loaded.scenarios);
-  try {
-    if (!found && loaded.load_raw)
-      found = saved_scenarios(registry, file, saved, loaded.load_raw());
-  } catch (const InputError&) {  // the raw bytes are no valid input
+  for (const auto& read : loaded.older_readings) {
+    try {
+      if (!found) found = saved_scenarios(registry, file, saved, read());
+    } catch (const InputError&) {  // the command cannot have been read in this way
+    }
   }
   if (found) loaded.scenarios = std::move(*found);
 }
@@ -248,9 +254,15 @@ LoadedCampaign load_campaign(const Registry& registry, const std::vector<std::st
                              const ScenarioRequest& request, const std::vector<std::string>& inputs,
                              const CampaignOptions& options, const Warn& warn) try {
   LoadedCampaign out{read_scenarios(registry, paths, request, inputs, Decoding::text, warn)};
-  out.load_raw = [=, &registry] {
-    return read_scenarios(registry, paths, request, inputs, Decoding::none, ignore_warning);
+  const auto add_reading = [&](const char* folder, Decoding decoding) {
+    ScenarioRequest older = request;
+    older.replaced_folder = folder;
+    out.older_readings.emplace_back([=, &registry] {
+      return read_scenarios(registry, paths, older, inputs, decoding, ignore_warning);
+    });
   };
+  add_reading("", Decoding::none);  // an engine up to 0.4 read the raw bytes of its inputs
+  for (const char* folder : kReplacedFolders) add_reading(folder, Decoding::text);
   return out;
 } catch (const InputError&) {
   std::optional<Scenarios> older = read_as_older(registry, paths, request, inputs, options, warn);

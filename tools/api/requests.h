@@ -21,8 +21,8 @@ Scenario load_request(const Registry& registry, const std::string& path,
 struct LoadedCampaign {
   std::vector<CampaignScenario> scenarios;
   bool has_random_seed = false;  // if so, a saved campaign keeps its first seed
-  // Loads the scenarios again, with the raw bytes of their inputs. It may be null.
-  std::function<std::vector<CampaignScenario>()> load_raw{};
+  // Each loads the scenarios again, as an earlier release would have read the command.
+  std::vector<std::function<std::vector<CampaignScenario>()>> older_readings{};
   std::function<void()> after_search{};  // before the failures are repeated; it may be null
   // Called before the swarms begin, for each scenario of a system that has not passed.
   std::function<void(const ordain::detail::SingleRun&)> on_unexpected{};

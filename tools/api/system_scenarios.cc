@@ -131,15 +131,24 @@ class SystemSwarms {
   std::vector<CampaignScenario> all_;
 };
 
-// A token may be of the scenario that had this name before a story replaced it.
+// A token may be of the scenario that had this name before a story replaced it. A system's name
+// also stands for its mutant's own scenario.
 std::optional<Scenario> replaced_scenario_of(const SeedToken& token, const Registry& registry,
-                                             const std::filesystem::path& path,
-                                             const ScenarioRequest& request) try {
-  const std::string name = kReplacedFolder / path.parent_path().filename() / path.stem();
-  if (!find_named_scenario(registry, name).found()) return std::nullopt;
-  Scenario out = load_request(registry, name, request);
-  return belongs_to(token, out) ? std::optional(std::move(out)) : std::nullopt;
-} catch (const InputError&) {
+                                             const std::string& path,
+                                             const ScenarioRequest& request) {
+  for (const ScenarioCandidate& candidate : scenario_candidates(registry, path, request, {})) {
+    ScenarioRequest own = request;
+    own.settings.insert(own.settings.begin(), candidate.settings.begin(), candidate.settings.end());
+    for (const char* folder : kReplacedFolders) {
+      const std::string file = replaced_file(candidate.path, folder);
+      if (file == candidate.path) continue;
+      try {
+        Scenario out = load_request(registry, file, own);
+        if (belongs_to(token, out)) return out;
+      } catch (const InputError&) {  // the options fit only today's version
+      }
+    }
+  }
   return std::nullopt;
 }
 

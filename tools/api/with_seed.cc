@@ -2,8 +2,11 @@
 
 #include "sim/base/typed_number.h"
 #include "sim/explore/campaign/lost_run.h"
+#include "sim/run/engine_version.h"
+#include "tools/api/loading/scenario_names.h"
 #include "tools/api/run_steps.h"
 #include "tools/files/command_line.h"
+#include "tools/files/typed_command.h"
 
 namespace ordain::api {
 
@@ -37,6 +40,21 @@ SeededScenario lost_scenario(const Registry& registry, const Scenario& scenario,
   return {read_scenario(make_campaign_repro(scenario, registry, lost, 0, limits), scenario.source,
                         registry),
           std::move(outcome)};
+}
+
+// Unlike a token, a number does not find the version of `path` that an earlier engine has run.
+std::string arguments_today(const Registry& registry, const RunSummary& run,
+                            const std::string& path) {
+  const std::string typed = shell_word(path);
+  if (run.engine.empty() || is_seed_token(run.token) || !run.arguments.starts_with(typed))
+    return run.arguments;
+  std::string word = path;
+  for (const std::string folder : kReplacedFolders) {
+    const std::string release = "0." + folder.substr(folder.rfind('_') + 1);
+    const std::string earlier = replaced_word(registry, path, folder);
+    if (earlier != path && !is_earlier_engine(release, run.engine)) word = earlier;
+  }
+  return shell_word(word) + run.arguments.substr(typed.size());
 }
 
 }  // namespace
@@ -83,7 +101,9 @@ void set_seed_commands(const Registry& registry, FuzzOutcome& outcome, const std
     const RunSummary& run = failure.first;
     if (run.token.empty() || (command.empty() && run.arguments.empty())) return;
     failure.seed_command =
-        (command.empty() ? of_run + run.arguments : command) + " --seed " + run.token;
+        (command.empty() ? of_run + arguments_today(registry, run, outcome.scenarios[scenario].path)
+                         : command) +
+        " --seed " + run.token;
     // Unlike a token, a number does not select the rules of the engine that made its run.
     if (!run.engine.empty() && !is_seed_token(run.token) &&
         outcome.scenarios[scenario].scenario.tree.find("fault_semantics") == nullptr) {

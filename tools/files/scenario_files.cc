@@ -79,6 +79,7 @@ std::vector<std::string> scenario_files_in(const std::string& folder) {
   for (; !error && entry != fs::recursive_directory_iterator(); entry.increment(error)) {
     const fs::path& path = entry->path();
     if (path.filename() == "node-files") entry.disable_recursion_pending();  // a tested program's
+    if (is_replaced_folder(path.filename())) entry.disable_recursion_pending();
     const bool schema = path.filename().string().ends_with(".schema.json");
     if (entry->is_regular_file() && path.extension() == ".json" && !schema) {
       out.push_back(path.string());

@@ -26,6 +26,9 @@ std::string shipped_file(const std::string& path);
 std::vector<std::string> scenario_files();
 std::vector<std::string> scenario_files_in(const std::string& folder);
 
+// Such a folder has earlier versions of scenarios or lessons, which no list shows.
+inline bool is_replaced_folder(const std::string& path) { return path.starts_with("until_0_"); }
+
 // The path of the scenario file with this name: "leader_crash", or where several are called so,
 // with as much of its folder as tells them apart, "raft/leader_crash". None: "".
 std::string scenario_called(const std::string& name);

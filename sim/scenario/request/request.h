@@ -17,6 +17,7 @@ struct ScenarioRequest {
   FaultOption fault_option = FaultOption::faults;
   bool unshrunk = false;      // of a shrunk repro's file, the loader takes the run as it was found
   bool is_for_token = false;  // a token keeps its run, even if one of its options cannot act
+  std::string replaced_folder{};  // a file's earlier version in this folder takes its place
 
   FaultSelection selected_faults() const {
     return {faults, TestSubject::protocol, {}, fault_option};

@@ -240,7 +240,8 @@ Scenario GivenInputs::load_file(const std::string& path, const ScenarioRequest& 
 }
 
 Scenario GivenInputs::load_candidate(const ScenarioCandidate& candidate, ScenarioRequest request) {
-  const auto& [file, text, first, warning, is_plain] = candidate;
+  const auto& [path, text, first, warning, is_plain] = candidate;
+  const std::string file = replaced_file(path, request.replaced_folder);
   request.settings.insert(request.settings.begin(), first.begin(), first.end());
   return load(text.empty() ? read_text_file(file, kMaxFileBytes) : text, file, request);
 }

@@ -65,7 +65,7 @@ NamedScenario scenario_of_system(const Registry& registry, const std::string& wo
 
 // Replaces an alias in place of a folder by its protocol's name.
 std::string with_protocol_folder(const Registry& registry, const std::string& word) {
-  const std::string start = word.starts_with(kReplacedFolder) ? kReplacedFolder : "";
+  const std::string start = is_replaced_folder(word) ? word.substr(0, word.find('/') + 1) : "";
   const size_t slash = word.find('/', start.size());
   const std::string protocol =
       protocol_called(registry, word.substr(0, slash).substr(start.size()));
@@ -103,6 +103,28 @@ std::string valid_names(const Registry& registry, const std::string& word) {
 }
 
 }  // namespace
+
+std::string replaced_file(const std::string& file, const std::string& folder) {
+  std::error_code error;
+  const fs::path whole = fs::absolute(file, error).lexically_normal();
+  for (fs::path above = whole; !folder.empty() && above.has_filename();) {
+    above = above.parent_path();
+    const fs::path earlier = above / folder / whole.lexically_relative(above);
+    if (fs::is_regular_file(earlier, error)) return earlier;
+  }
+  return file;
+}
+
+std::string replaced_word(const Registry& registry, const std::string& word,
+                          const std::string& folder) {
+  const bool is_name = may_be_scenario_name(word);
+  const std::string file =
+      is_name ? bundled_folder() + "/" + with_protocol_folder(registry, word) + ".json"
+              : shipped_file(word);
+  const std::string earlier = replaced_file(file, folder);
+  if (earlier == file) return word;
+  return is_name ? folder + "/" + word : earlier;
+}
 
 bool may_be_scenario_name(const std::string& word) {
   if (word.empty() || word == "-" || word.starts_with('/') || word.find('.') != std::string::npos) {

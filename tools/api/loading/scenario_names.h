@@ -15,8 +15,14 @@
 
 namespace ordain {
 
-// It has the earlier versions of seven bundled stories, for saved links and seed tokens.
-inline constexpr const char* kReplacedFolder = "until_0_10/";
+// They have the earlier versions of bundled scenarios, for saved links, seed tokens and campaigns.
+inline constexpr const char* kReplacedFolders[] = {"until_0_14", "until_0_10"};
+
+// Returns the version of `file` in the nearest such folder beside or above it, or else `file`.
+std::string replaced_file(const std::string& file, const std::string& folder);
+// The same for a command's word, which is a name or a path.
+std::string replaced_word(const Registry& registry, const std::string& word,
+                          const std::string& folder);
 
 struct NamedScenario {
   // The first file is the scenario. The others are the system's further swarms.

@@ -94,6 +94,45 @@ case_replaced_files() {
   done
 }
 
+# Those of release 0.14.0 are unchanged too. No list or suggestion has them.
+case_files_of_0_14() {
+  python3 -m tarfile -e "$SCENARIOS/../tests/released/0.14/scenarios.tar.xz" old
+  while read -r name; do
+    diff -I '"\$schema"' "$SCENARIOS/until_0_14/$name" "old/scenarios/$name"
+  done < <(find "$SCENARIOS/until_0_14" -type f -printf '%P\n')
+  exits 0 "$ORDAIN" run until_0_14/hashing/join_and_leave --quiet
+  exits 2 "$ORDAIN" run learners
+  grep -qF 'did you mean "raft/learners"' stderr
+}
+
+# The token, the resume file and the shard reports of 0.14 find the earlier version of their scenario.
+case_campaign_of_replaced_file() {
+  released=$SCENARIOS/../tests/released/0.14
+  mkdir until_0_14
+  cp "$released/campaign.json" until_0_14
+  cp -r "$released"/{campaign.resume,shards} .
+  echo '{"protocol": "raft", "nodes": 3}' >campaign.json
+  read -r token digest _ <"$released/tokens.txt"
+  exits 1 "$ORDAIN" run campaign.json --seed "$token" --format json
+  holds "r['digest'] == '$digest'"
+  exits 1 "$ORDAIN" fuzz campaign.json --seed 1 --runs 25 --no-shrink --resume campaign.resume \
+    --format json
+  holds "r['resumed_runs'] == 24 and r['runs'] == 25"
+  exits 1 "$ORDAIN" merge shards --no-shrink --format json
+  holds "r['runs'] == 160"
+}
+
+# A bundled name finds it as well, even with a setting that only the earlier version accepts.
+case_token_of_replaced_name() {
+  options=(--mutant rf.no_uptodate --faults 'crash,partition' --set /config/admin/0/after=900ms)
+  exits 1 "$ORDAIN" fuzz until_0_14/raft/learners "${options[@]}" --seed 1 --runs 40 --no-shrink \
+    --format json
+  read -r token digest < <(value "next(f['seed_token'] + ' ' + json.load(open(f['repro']))['repro']['digest']
+    for f in r['failures'] if '-' in f['seed_token'])")
+  exits 1 "$ORDAIN" run raft/learners "${options[@]}" --seed "$token" --format json
+  holds "r['digest'] == '$digest'"
+}
+
 # No option selects the earlier version of a story. Its name does, also with a system's alias.
 case_replaced_only_by_name() {
   for set in clients.operations=10 fault_semantics=0.10; do

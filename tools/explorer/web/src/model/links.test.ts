@@ -22,3 +22,10 @@ it.each([[undefined, [kOldRules]], ['0.14', [kOldRules]], [kEngine, []]])('a lin
   const [{changes}] = await plansOfLink({packed: 'text', scenario: textOf('playgrounds/paxos'), changes: []}, {engine}, library, coreInNode);
   expect(changes.map(one => one.setting)).toEqual(settings);
 });
+
+it.each([[undefined, 'until_0_14/'], ['0.12', 'until_0_14/'], ['0.14', 'until_0_14/'], [kEngine, '']])('a link of engine %s opens its own version of a scenario', async (engine, folder) => {
+  const shelf = {entries: [{file: 'until_0_14/raft/learners.json'}], text: (file: string) => Promise.resolve(textOf(file.replace('.json', '')))};
+  const linked = {file: 'raft/learners.json', scenario: textOf('raft/learners'), changes: []};
+  const plans = await plansOfLink(linked, {engine, step: 20}, shelf as unknown as Library, coreInNode);
+  expect(plans).toMatchObject([{file: `${folder}raft/learners.json`, scenario: textOf(`${folder}raft/learners`)}]);
+});

@@ -11,8 +11,8 @@ export const kReplacedFolder = 'until_0_10/';
 export const kUnmarked = '0.11'; // the last engine whose links did not name it
 
 const setsWorkload = ({setting}: Change) => /^\/clients\/(?!(count|timeout)=)/.test(setting);
-const oldFileOf = ({file, packed}: Plan, library: Library) =>
-  packed ? undefined : library.entries.find(entry => entry.file === kReplacedFolder + file)?.file;
+const oldFileOf = ({file, packed}: Plan, library: Library, folder = kReplacedFolder) =>
+  packed ? undefined : library.entries.find(entry => entry.file === folder + file)?.file;
 
 const run = (core: Core, {scenario, seed, changes}: Plan) =>
   core.ask({do: 'open', scenario, seed, settings: changes.map(c => c.setting)}).catch(() => undefined);
@@ -31,10 +31,13 @@ function selectsRules(plan: Plan): boolean {
   return !!(rules ?? repro);
 }
 
-// Before engine 0.15, a playground that named no rules had those of 0.11. A bundled one then named its engine's.
-function withImpliedRules(plan: Plan, engine = kUnmarked): Plan {
-  const isOld = plan.packed && engine.localeCompare('0.15', 'en', {numeric: true}) < 0;
-  return isOld && treeOf(plan).playground && !selectsRules(plan) ? {...plan, changes: [change(kRules + kUnmarked), ...plan.changes]} : plan;
+// Before engine 0.15, some names stood for other files, and a playground that named no rules had those of 0.11.
+// A bundled one then named its engine's.
+async function asWritten(plan: Plan, library: Library, engine = kUnmarked): Promise<Plan> {
+  if (engine.localeCompare('0.15', 'en', {numeric: true}) >= 0) return plan;
+  const file = oldFileOf(plan, library, 'until_0_14/');
+  if (file) return {...plan, file, scenario: await library.text(file)};
+  return plan.packed && treeOf(plan).playground && !selectsRules(plan) ? {...plan, changes: [change(kRules + kUnmarked), ...plan.changes]} : plan;
 }
 
 // A playground without a duration waits at its last entry, but the run page of 0.11 showed its whole run.
@@ -59,7 +62,7 @@ async function underRules(core: Core, plan: Plan, engine: string): Promise<{plan
 export async function plansOfLink(
   linked: Plan, link: {engine?: string; step?: number}, library: Library, startCore: () => Promise<Core>,
 ): Promise<Plan[]> {
-  const plan = withImpliedRules(linked, link.engine);
+  const plan = await asWritten(linked, library, link.engine);
   // Every copied link has a step. One without it names a scenario and a seed, as a command does.
   const engine = link.engine ?? (link.step === undefined ? kEngine : kUnmarked);
   const file = link.engine ? undefined : oldFileOf(plan, library);

@@ -9,7 +9,6 @@ const kTitles = new Map(Object.entries({
 }));
 const kCollections = new Map(Object.entries({
   explore: 'Model checking', groups: 'Clusters of several groups', legends: 'Incident case studies', mutants: 'Mutants (known bugs)',
-  until_0_10: 'Earlier versions',
 }));
 // Other terms under which readers look for a protocol.
 const kAliases = new Map(Object.entries({
@@ -43,5 +42,6 @@ function termsOf({file, name, about, protocol, expects}: Entry): string {
 
 export function search(entries: Entry[], query: string): Entry[] {
   const words = plain(query).split(/\s+/).filter(Boolean);
-  return entries.filter(entry => words.every(word => termsOf(entry).includes(word)));
+  const current = entries.filter(({file}) => !file.startsWith('until_0_')); // only links open the earlier versions
+  return current.filter(entry => words.every(word => termsOf(entry).includes(word)));
 }
