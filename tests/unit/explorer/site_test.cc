@@ -100,6 +100,13 @@ TEST_F(SiteTest, TheCourseHasAnEarlierVersionOfALessonButDoesNotListIt) {
   EXPECT_NE(course.find("](../b.md): "), std::string::npos);
 }
 
+TEST_F(SiteTest, ListsTheLessonsOfAFolderWithoutAList) {
+  EXPECT_EQ(get("/scenarios/lessons/README.md").status, 404);
+  folder_.file("scenarios/b.md",
+               test::read_text(test::source_dir() + "/scenarios/lessons/message.md"));
+  EXPECT_NE(get("/scenarios/lessons/README.md").body.find("](../b.md): "), std::string::npos);
+}
+
 TEST_F(SiteTest, ServesTheCourseThatWritePublishes) {
   EXPECT_EQ(get("/course.html").status, 404) << "the one-file page is not built";
   folder_.file("page/run.html", "<head></head>");

@@ -15,6 +15,7 @@
 #include "tools/files/file_kinds.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/read_file.h"
+#include "tools/files/scenario_files.h"
 
 namespace ordain::explorer {
 namespace {
@@ -123,8 +124,8 @@ Course read_course(Shelf& shelf) {
 
 void list_lessons(Course& course) {
   for (auto& [file, lesson] : lessons_in(course)) {
-    if (file.starts_with("until_0_")) continue;  // an earlier version, which only links open
-    std::string& list = course.files["lessons/README.md"];
+    if (is_replaced_folder(file)) continue;
+    std::string& list = course.files[kLessonList];
     const std::string target =
         link_target(std::filesystem::path(file).lexically_relative("lessons").string());
     if (list.find("](" + target + "): ") != std::string::npos) continue;
@@ -132,6 +133,16 @@ void list_lessons(Course& course) {
     list += "\n1. [" + lesson.title + "](" + target + "): " + lesson.idea + " " +
             std::to_string(lesson.minutes) + " minutes\n";
   }
+}
+
+std::optional<std::string> lesson_list(const Shelf& shelf) {
+  Course course;
+  for (const std::string& file : shelf.documents()) {
+    if (file.ends_with(".md")) course.files[file] = published_text(shelf.folder(), file);
+  }
+  list_lessons(course);
+  const auto list = course.files.find(kLessonList);
+  return list == course.files.end() ? std::nullopt : std::optional(list->second);
 }
 
 void check_complete(const Course& course) {

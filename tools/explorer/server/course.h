@@ -3,6 +3,7 @@
 
 #include <filesystem>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -19,9 +20,13 @@ struct Course {
 bool is_of_hidden_test(const std::filesystem::path& file);
 Course read_course(Shelf& shelf);
 
-// Adds each lesson that lessons/README.md omits to that list, which the home page shows. A static
-// copy has no other way to reveal a lesson.
+// The home page shows this list, and has no other way to reveal a lesson.
+inline constexpr const char* kLessonList = "lessons/README.md";
+// Adds each lesson that the list omits.
 void list_lessons(Course& course);
+// Returns that complete list without reading the scenarios; nothing if the folder has no such file
+// and no lesson.
+std::optional<std::string> lesson_list(const Shelf& shelf);
 
 // The explorer and its core as one file, in the page's folder.
 inline constexpr const char* kEmptyPage = "run.html";

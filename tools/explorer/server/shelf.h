@@ -27,6 +27,8 @@ class Shelf {
   // Returns the published files, sorted: scenarios, lessons, the lessons' README.md and
   // TEACHING.md, and the documents and images that these link to.
   std::vector<std::string> files() const;
+  // Returns those of them that are lessons, documents and images.
+  std::set<std::string> documents() const { return documents(candidates()); }
   // Like Folder::read_text(), but returns nothing for a file that is not published.
   std::optional<std::string> read(const std::string& file) const;
   // Return the text that read() would give, even if the file is not published.

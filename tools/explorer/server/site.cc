@@ -145,7 +145,7 @@ Reply Site::read(const std::string& path, const Request& request) {
     }
   } else if (path.starts_with(kScenarios)) {
     const std::string file = path.substr(kScenarios.size());
-    text = shelf_.read(file);
+    text = file == kLessonList ? lesson_list(shelf_) : shelf_.read(file);
     if (text && !is_shown(file)) text.reset();
   } else {
     text = page_.read(path);
