@@ -122,6 +122,15 @@ case_campaign_of_replaced_file() {
   holds "r['runs'] == 160"
 }
 
+# A plain seed cannot find that version, so the command of a saved failure names it.
+case_seed_of_replaced_file() {
+  released=$SCENARIOS/../tests/released/0.11
+  mkdir until_0_14
+  cp "$released/campaign.json" until_0_14
+  exits 1 "$ORDAIN" merge "$released/random_shard" --no-shrink --format json
+  holds "'until_0_14/campaign.json --seed 3 ' in r['failures'][0]['seed_command']"
+}
+
 # A bundled name finds it as well, even with a setting that only the earlier version accepts.
 case_token_of_replaced_name() {
   options=(--mutant rf.no_uptodate --faults 'crash,partition' --set /config/admin/0/after=900ms)
