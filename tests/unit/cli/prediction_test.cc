@@ -21,7 +21,7 @@ std::string beside(const std::vector<std::string>& settings, Duration each_write
   Reality reality{{}, 100, each_write * 100};
   reality.run.run(make_run_spec(made, builtin_registry()), made.expect, kSeed, kOutage);
   reality.run.sort();
-  return Prediction(crash(), kSeed, reality, true).text({});
+  return text_of(Prediction(crash(), kSeed, reality, true).blocks(), {});
 }
 
 bool has(const std::string& text, const std::string& part) {

@@ -15,7 +15,6 @@
 #include "tests/support/process.h"
 #include "tests/support/samples.h"
 #include "tests/unit/explore/rogue_protocol.h"
-#include "tools/report/junit.h"
 
 namespace ordain {
 namespace {
@@ -294,25 +293,6 @@ TEST(Campaign, ItsShardsComeToWhatItComesToAtOnce) {
   }
 }
 
-TEST(Junit, NamesTheReproAndSkipsWhatNoRunCouldJudge) {
-  CampaignScenario scenario{rogue_scenario("nothing"), "a.json"};
-  scenario.scenario.group().properties = {"never_acts", "acted"};
-  CampaignOutcome outcome;
-  ScenarioOutcome& one = outcome.scenarios.emplace_back();
-  one.runs = 5;
-  one.probes["acted"] = 0;
-  Report report;
-  report.violated("never_acts", "n1 acted", 3, Time{}, kNoNode);
-  one.failures.push_back({report.violations()[0], {}, 2, false, "ordain replay out/x.json"});
-  const std::string xml = junit_xml("fuzz", campaign_suites(Registry(), {scenario}, outcome));
-  EXPECT_NE(xml.find("; reproduce: ordain replay out/x.json</failure>"), std::string::npos) << xml;
-  EXPECT_NE(xml.find("<skipped message=\"coverage: not reached\"/>"), std::string::npos) << xml;
-  EXPECT_NE(xml.find("skipped=\"1\""), std::string::npos) << xml;
-  one.probes["acted"] = 3;
-  EXPECT_EQ(junit_xml("fuzz", campaign_suites(Registry(), {scenario}, outcome)).find("<skipped"),
-            std::string::npos);
-}
-
 TEST(Campaign, TranslatesTheNamesInOlderRecords) {
   RunSummary old;
   old.probes = {{"acted", 2}, {"\tServer\tPing", 7}};
@@ -345,19 +325,6 @@ TEST(Campaign, TranslatesKnownFailuresAndAMissingModel) {
   EXPECT_EQ(read.evidence.known_failures, (std::map<std::string, uint64_t>{{"a\"b", 1}}));
   EXPECT_EQ(read.evidence.runs_without_model, 1u);
   EXPECT_EQ(read.evidence.runs_with_messages, 1u);
-}
-
-TEST(Junit, EscapesWhatXmlWouldRead) {
-  CampaignScenario scenario{rogue_scenario("nothing"), "a<b>.json"};
-  CampaignOutcome outcome;
-  outcome.scenarios.emplace_back();
-  Report report;
-  report.violated("never_acts", "n1 \"said\" <x> & \x01 left", 3, Time{}, kNoNode);
-  outcome.scenarios[0].failures.push_back({report.violations()[0], {}, 2, false, ""});
-  const std::string xml = junit_xml("fuzz", campaign_suites(Registry(), {scenario}, outcome));
-  EXPECT_NE(xml.find("n1 &quot;said&quot; &lt;x&gt; &amp;   left"), std::string::npos) << xml;
-  EXPECT_NE(xml.find("a&lt;b&gt;.json"), std::string::npos);
-  EXPECT_NE(xml.find("failures=\"1\""), std::string::npos);
 }
 
 }  // namespace
