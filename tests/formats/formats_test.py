@@ -194,7 +194,9 @@ class Text:
         parts = [each for each in WALL_CLOCK.sub("", done.stdout).split("\n\n")
                  if not re.match(r" *\|[\d.]+s|Counterexample", each)]
         self.table = [line for each in parts for line in TABLE_LINE.findall(each)]
-        self.rows = [row for each in parts for row in ROW.findall(TABLE_LINE.sub("", each))]
+        rows = [row for each in parts for row in ROW.findall(TABLE_LINE.sub("", each))]
+        # An index has a violation's reason as the title above its row.
+        self.rows = [part for row in rows for part in row.split("\n", row.startswith("violated"))]
 
     def missing_from(self, other):
         yield from (f"lacks the warning: {each}" for each in self.warnings if each not in other)
