@@ -242,9 +242,10 @@ Document TestReport::document_of(const TestOutcome& test, FuzzReport campaign) c
     out.blocks = VerdictLine{} + out.blocks + Gap{} + VerdictLine{};
   out.blocks += rows + software_lines(job_.cluster) + index_row(test.campaign, test.repro_folder) +
                 results_row();
-  if (!test.has_passed()) return out;
-  out.blocks += untried_lines(test.untried, scenario.nodes);
-  if (!campaign.only_run) return out;
+  // After a failure, the next step is to fix it, and only the index says what else to try.
+  out.blocks += untried_lines(test.untried, scenario.nodes)
+                    .only_in(test.has_passed() ? Medium::any : Medium::file);
+  if (!test.has_passed() || !campaign.only_run) return out;
   const bool has_faults = !scenario.faults.empty() || !scenario.swarm.empty();
   out.blocks += row("next", "this was one schedule; add --runs 20{}",
                     has_faults ? " to try others" : ", and --faults auto");
