@@ -23,6 +23,33 @@ case_one_run_is_a_campaign() { # slow cpu=30
   done
 }
 
+# A single test and a campaign of one run give the same report, JUnit file and index.
+case_one_run_has_one_report() { # slow cpu=30
+  same_report() {
+    local status=$1 runs
+    for runs in '' --runs=1; do
+      mkdir project
+      (cd project && exits "$status" "${@:2:2}" --junit junit.xml ${runs:+"$runs"} "${@:4}")
+      cp project/store/latest/index.html project
+      sed -i -E 's/[0-9]{8}T[0-9]{6}/TIME/g' project/{stdout,junit.xml,index.html}
+      mv project "report$runs"
+    done
+    diff -x store -x stderr report report--runs=1
+    mv report/stdout report/index.html .
+    rm -r report report--runs=1
+  }
+  same_report 0 "${echo_test[@]}"
+  says '^PASSED: no property is violated .*operations [0-9]+ invoked.* digest [0-9a-f]{32} .*next '
+  grep -q 'messages per operation' index.html
+  same_report 1 "${echo_test[@]}" lie
+  says '^FAILED: echo[a-z_]* is violated violated [a-z_]+ on c1 at .*Counterexample .*reproduce '
+  same_report 1 "${echo_test[@]}" lie --no-shrink
+  says 'n0 receives echo .*digest '
+  same_report 0 "$ORDAIN" test -- true
+  same_report 1 "$ORDAIN" test -- false
+  says '^FAILED: the command failed .*next ordain test --runs 100 '
+}
+
 # All failures are verified before the first is shrunk, because shrinking may use up the time.
 case_verifies_before_shrinking() { # slow
   mkdir found

@@ -148,12 +148,12 @@ case_aimed() { # slow
   cluster_test 0 --set "$faults" --runs 8
   cluster_test 1 --set "$faults" --set /config/aim_from=3s --test-count 8 --no-shrink -q
   grep -q torn store/latest/node-logs/db2.log
-  command=$(sed -n 's/^  from seed  //p' stdout | uniq)
+  command=$(sed -n 's/^from seed  //p' stdout | uniq)
   digest=$(sed -nE 's/.*"digest": "(\w+)".*/\1/p' store/latest/*-*.json)
   exits 1 bash -c "$ORDAIN ${command#ordain } --no-shrink --format json"
   holds "r['digest'] == '$digest'"
   cluster_test 1 --nemesis kill --test-count 8 --no-shrink -q
-  command=$(sed -n 's/^  from seed  //p' stdout | uniq)
+  command=$(sed -n 's/^from seed  //p' stdout | uniq)
   [[ ${command##* } == *-* ]] || fail 'the run was not aimed'
   sed -i '/echo torn/d' server.sh
   edit 'c["startup"] = "3500ms"'
@@ -291,7 +291,8 @@ case_explained() { # slow cpu=30
   cluster_test 1 --runs 2 --no-shrink --out out
   [[ $(grep -c 'saved as' stderr) == 1 ]]
   grep -q 'not tried' out/index.html
-  for page in out/*.html; do grep -q 'Programs: bash' "$page"; done
+  grep -q '>programs<.*/bash<' out/index.html
+  for page in out/*-*.html; do grep -q 'Programs: bash' "$page"; done
   replay() { "$ORDAIN" replay --cluster cluster.json out/*.json "$@"; }
   event=$(replay --verbose | awk '$3 == "db1" && $5 == "wake" && ++n == 2 {print $1}')
   replay --state db1 --at "$event" >stdout; says 'file wal: 2 -> 5 bytes'
