@@ -130,12 +130,14 @@ Blocks heading_of_only_run(const FuzzReport& report, const SavedFailure& saved) 
   return out;
 }
 
-// Says which run has failed.
-Blocks origin_rows(const FuzzReport& report, const SavedFailure& saved) {
-  if (report.only_run) return &saved == &report.failures.front() ? *report.only_run : Blocks();
+// Shows the failing run, and says which one it is.
+Blocks failing_run_blocks(const FuzzReport& report, const SavedFailure& saved) {
+  const Blocks trouble = row("warning", saved.trouble);
+  if (report.only_run && &saved == &report.failures.front()) return *report.only_run + trouble;
   // The steps say what mattered.
   const std::string swarm = saved.steps.empty() ? join(saved.failure.first.swarm, ", ") : "";
-  return row("swarm", with_rounded_durations(swarm)) +
+  return set_apart(StepList{saved.steps, "shrunk"}) + last_state_lines(saved) + trouble +
+         row("swarm", with_rounded_durations(swarm)) +
          row("fingerprint", hex64(saved.failure.violation.fingerprint)).only_in(Medium::file) +
          seed_row(report, saved);
 }
@@ -160,11 +162,10 @@ Blocks failure_blocks(const FuzzReport& report, const SavedFailure& saved) {
   const DistinctFailure& failure = saved.failure;
   Blocks out = failure_section(saved) +
                (report.only_run ? heading_of_only_run : heading_of_failure)(report, saved) +
-               duplicates_row(report, saved) + set_apart(StepList{saved.steps, "shrunk"}) +
-               last_state_lines(saved) + row("warning", saved.trouble);
-  out += origin_rows(report, saved) + continue_lines(report.registry, saved) +
-         cited_history_line(saved, report.scenarios[saved.scenario].scenario) +
-         command_row("story", saved.shrunk_story) + command_row("evidence", saved.evidence);
+               duplicates_row(report, saved) + failing_run_blocks(report, saved) +
+               continue_lines(report.registry, saved) +
+               cited_history_line(saved, report.scenarios[saved.scenario].scenario) +
+               command_row("story", saved.shrunk_story) + command_row("evidence", saved.evidence);
   if (saved.repro.empty()) return out;
   out += command_row("reproduce", failure.again) +
          debug_row(suggested_command(report.registry, "replay", saved.repro), saved.steps);

@@ -26,7 +26,7 @@ struct FuzzReport {
   Conclusion conclusion = conclude(outcome);
   const CampaignCommand* command = nullptr;  // of `fuzz` or `merge`
   bool runs_earlier_build = false;
-  // Describes the run of a campaign that has no other. It replaces all rows that count runs.
+  // Shows the run of a campaign that has no other, with its steps. No row then counts runs.
   std::optional<Blocks> only_run{};
 };
 

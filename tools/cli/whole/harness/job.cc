@@ -276,7 +276,12 @@ Report TestJob::report_on(TestOutcome test) {
   if (std::string& members = *out.members; !test.shown.members.empty())
     members += (members.empty() ? "" : ",") + test.shown.members;
   junit_.add_junit(out, "ordain test", [&] {
-    return campaign_suites(registry, campaign.scenarios, campaign.campaign);
+    auto suites = campaign_suites(registry, campaign.scenarios, campaign.campaign);
+    for (JunitCase& each :
+         suites.front().cases) {  // CI systems track it by the name that `run` gives
+      if (each.name == "undecided" && !command.is_campaign()) each.name = "verdict";
+    }
+    return suites;
   });
   out.saves.emplace_back([&](const Document& printed) {
     results_->append("index.html",

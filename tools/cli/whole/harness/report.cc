@@ -214,14 +214,16 @@ Blocks TestReport::rows_of_run(const programs::TestRun& test, RunReport run,
   // A cluster's timeline has little but its faults. Other timelines are too long for a pass.
   const bool passed = run.conclusion.passed() && result.verdict == Verdict::pass;
   if (!saved.steps.empty()) {
+    run.shown = &saved.steps;
     run.shows_other_run = true;
-  } else if (run.shown != nullptr) {  // --why has found steps
+  }
+  if (run.shown != nullptr) {
     out += set_apart(StepList{*run.shown, run.shows_other_run ? "shrunk" : ""});
   } else if (!passed || run.names.groups().is_cluster_file()) {
     out += set_apart(run.timeline);
   }
-  run.workload_statistics =
-      workload_lines(test) + row("seed", seed_of_test(job_.command, run.scenario));
+  run.workload_statistics = workload_lines(test) + last_state_lines(saved) +
+                            row("seed", seed_of_test(job_.command, run.scenario));
   run.verified = false;  // a worker describes its run before it repeats it
   return out + Gap{} + why + statistics_rows(run, job_.palette) +
          command_row("reproduce", saved.repro.empty() ? again : "");
