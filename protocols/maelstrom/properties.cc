@@ -19,6 +19,12 @@ namespace {
 
 using check::verdict::TestRule;
 
+struct WorkloadProperty {
+  PropertyText text;
+  std::function<std::unique_ptr<Property>(const Settings&)> make;
+  std::function<bool(const Settings&)> applies;
+};
+
 struct HistoryCheck {
   PropertyText text;
   bool (*applies)(const Settings&) = nullptr;  // null: it applies always, and needs no history
@@ -280,7 +286,7 @@ check::verdict::TestPlan test_plan(const Settings& settings) {
   return out;
 }
 
-std::vector<WorkloadProperty> workload_properties() {
+std::vector<PropertyEntry> workload_properties(Settings (*settings_of)(const ClusterPlan&)) {
   std::vector<WorkloadProperty> out;
   for (const HistoryCheck& row : kHistoryChecks) {
     out.push_back({row.text,
@@ -297,7 +303,16 @@ std::vector<WorkloadProperty> workload_properties() {
       Reports::raft, [](const Settings& test) { return RaftLedger(test.roster); }, out);
   add_ledger<CommitLedger, CommitEvidence>(
       Reports::commit, [](const Settings& test) { return CommitLedger(test.roster); }, out);
-  return out;
+  std::vector<PropertyEntry> entries;
+  for (const WorkloadProperty& each : out) {
+    entries.push_back({std::string(each.text.name), std::string(each.text.about), each.text.kind,
+                       [=](const ClusterPlan& plan) { return each.make(settings_of(plan)); }});
+    if (each.applies)
+      entries.back().applies = [=](const ClusterPlan& plan) {
+        return each.applies(settings_of(plan));
+      };
+  }
+  return entries;
 }
 
 }  // namespace ordain::maelstrom

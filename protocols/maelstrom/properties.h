@@ -8,16 +8,11 @@
 #include "protocols/maelstrom/config.h"
 #include "sim/check/hears.h"
 #include "sim/check/verdict/check_plan.h"
+#include "sim/scenario/protocol.h"
 
 namespace ordain::maelstrom {
 
-struct WorkloadProperty {
-  PropertyText text;
-  std::function<std::unique_ptr<Property>(const Settings&)> make;
-  std::function<bool(const Settings&)> applies;
-};
-
-std::vector<WorkloadProperty> workload_properties();
+std::vector<PropertyEntry> workload_properties(Settings (*settings_of)(const ClusterPlan&));
 
 check::verdict::TestPlan test_plan(const Settings& settings);
 

@@ -317,14 +317,7 @@ std::vector<PropertyEntry> property_entries() {
                  PropertyKind::eventually, [](const ClusterPlan& plan) {
                    return std::make_unique<AllInitialize>(settings_of(plan).roster);
                  }});
-  for (const WorkloadProperty& property : workload_properties()) {
-    out.push_back(
-        {std::string(property.text.name), std::string(property.text.about), property.text.kind,
-         [make = property.make](const ClusterPlan& plan) { return make(settings_of(plan)); }});
-    out.back().applies = [applies = property.applies](const ClusterPlan& plan) {
-      return !applies || applies(settings_of(plan));
-    };
-  }
+  for (PropertyEntry& entry : workload_properties(settings_of)) out.push_back(std::move(entry));
   out.push_back(hosting::assertion_property());
   return out;
 }
