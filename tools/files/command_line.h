@@ -6,21 +6,9 @@
 #include <vector>
 
 #include "sim/scenario/protocol.h"
+#include "tools/files/warnings.h"
 
 namespace ordain {
-
-struct Argument {
-  std::string option;  // empty for a file or another plain word
-  std::optional<std::string> value{};
-  bool is_attached = false;  // as in --seed=7
-};
-using ArgumentList = std::vector<Argument>;
-
-struct CommandChange {
-  std::string purpose;     // "for all swarms"
-  ArgumentList dropped{};  // an option without a value stands for all of its values
-  ArgumentList added{};
-};
 
 struct CommandLine {
   // A lone command's words are values of --arg, or else follow a final "--".

@@ -6,9 +6,20 @@
 #include <string>
 #include <vector>
 
-#include "tools/files/command_line.h"
-
 namespace ordain {
+
+struct Argument {
+  std::string option;  // empty for a file or another plain word
+  std::optional<std::string> value{};
+  bool is_attached = false;  // as in --seed=7
+};
+using ArgumentList = std::vector<Argument>;
+
+struct CommandChange {
+  std::string purpose;     // "for all swarms"
+  ArgumentList dropped{};  // an option without a value stands for all of its values
+  ArgumentList added{};
+};
 
 struct Warning {
   std::string text;
