@@ -257,7 +257,7 @@ Report run_comparison(RunJob& job) {
 
   Blocks blocks;
   for (const VerdictReason& failure : failures.reasons)
-    blocks += row("first", failure.text) + command_row("reproduce", failure.again);
+    blocks += row("first", failure.text) + reproduce_row(failure.again);
   blocks += compare_blocks(report);
   if (const std::string note = swarm_note(job.loaded()); !note.empty() && !compared.empty())
     blocks +=

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/base/strings.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/reports/counterexample_text.h"
 
@@ -123,9 +122,7 @@ std::string quiet_text(const Document& document, const Palette& palette) {
   if (document.conclusion.passed() && !document.is_reproduced()) return out;
   for (const report::Block& block : document.blocks) {
     const Row* row = std::get_if<Row>(&block.content);
-    if (row != nullptr && (block.medium != Medium::file || row->label == "from seed") &&
-        is_listed(row->label, {"reproduce", "from seed"}))
-      out += BlockText{document, palette}(*row);
+    if (row != nullptr && row->reproduces) out += BlockText{document, palette}(*row);
   }
   return out;
 }

@@ -11,7 +11,7 @@ namespace ordain::cli {
 using report::Blocks, report::Document, report::Medium;
 using report::Cells, report::Drawing, report::Gap, report::Paragraph, report::Quote, report::Row;
 using report::command_row, report::list_row, report::row, report::rows_under, report::set_apart;
-using report::concluded, report::with_summary;
+using report::concluded, report::reproduce_row, report::with_summary;
 using report::Section, report::StepList, report::Table, report::VerdictLine;
 
 std::string text_of(const Document& document, const Palette& palette,

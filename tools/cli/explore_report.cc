@@ -64,7 +64,7 @@ Conclusion conclusion_of(const ExploreReport& report) {
 Blocks reproduce_text(const ToldViolation& told) {
   if (told.repro.empty()) return row("no repro", told.no_repro);
   const CommandLine replay = CommandLine{"replay"}.with("", as_path(told.repro));
-  return command_row("reproduce", replay.text()) + debug_row(replay, told.timed_steps);
+  return reproduce_row(replay.text()) + debug_row(replay, told.timed_steps);
 }
 
 Blocks violation_text(const ToldViolation& told) {

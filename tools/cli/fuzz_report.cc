@@ -61,9 +61,9 @@ Blocks seed_row(const FuzzReport& report, const SavedFailure& saved) {
   const bool has_new_seeds = report.command != nullptr && report.command->seed.is_random;
   if (!has_new_seeds && !saved.repro.empty() && !run.token.empty())
     return row("seed", run.token + " (for --seed, if you lack the saved file)") +
-           command_row("from seed", saved.failure.seed_command).only_in(Medium::file);
+           reproduce_row(saved.failure.seed_command, "from seed").only_in(Medium::file);
   if (!saved.failure.seed_command.empty())
-    return command_row("from seed", saved.failure.seed_command);
+    return reproduce_row(saved.failure.seed_command, "from seed");
   if (!run.token.empty()) return command_row("seed", run.token);
   return row("seed", "{}, in a campaign that an earlier release began; use the repro", run.seed());
 }
@@ -167,7 +167,7 @@ Blocks failure_blocks(const FuzzReport& report, const SavedFailure& saved) {
                cited_history_line(saved, report.scenarios[saved.scenario].scenario) +
                command_row("story", saved.shrunk_story) + command_row("evidence", saved.evidence);
   if (saved.repro.empty()) return out;
-  out += command_row("reproduce", failure.again) +
+  out += reproduce_row(failure.again) +
          debug_row(suggested_command(report.registry, "replay", saved.repro), saved.steps);
   const std::string page = ordain::report::page_of_failure(saved);
   return ordain::report::is_result_page(page) ? out + page_row(page) : out;

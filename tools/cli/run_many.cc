@@ -50,7 +50,7 @@ Document seeds_document(const RunJob& job, const api::SeedsOutcome& outcome,
   const Conclusion& conclusion = outcome.conclusion;
   Blocks out;
   if (const VerdictReason* first = conclusion.first_of_a_run())
-    out += command_row("reproduce", with_verify(job.seed_command(first->seed), *first));
+    out += reproduce_row(with_verify(job.seed_command(first->seed), *first));
   out += old_rules_row(scenario) + unchecked_row(switched_off_properties(scenario, job.registry)) +
          evidence_rows(conclusion.evidence, outcome.runs, outcome.probes);
   if (job.command.verify) {

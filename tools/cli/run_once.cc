@@ -129,7 +129,7 @@ Report report_lost_run(RunJob& job, const api::RunOutcome& run, const Scenario& 
   const RunReport report = report_of(job.registry, run, repeating_command(job, repro));
   const Blocks rows =
       row("violated", "{}: {}", run.violation()->property, run.violation()->reason) +
-      command_row("reproduce", report.replay) +
+      reproduce_row(report.replay) +
       row("hint",
           "The run ended its process. To find the line, save the run with --save-repro, "
           "and `run` that file in a debugger.");

@@ -121,13 +121,12 @@ Blocks blocks_of_violation(const RunReport& report, const Palette& palette) {
   if (report.why != nullptr)
     out += row("why", report.why->cause) + command_row("counterfactual", report.without);
   return out + missing_violation_text(report) + statistics_rows(report, palette) +
-         command_row("reproduce", report.replay) + report.closing;
+         reproduce_row(report.replay) + report.closing;
 }
 
 // The verdict follows the timeline, where a terminal leaves it in view.
 Blocks blocks_without_violation(const RunReport& report, const Palette& palette) {
-  const Blocks hint = missing_violation_text(report),
-               again = command_row("reproduce", report.replay);
+  const Blocks hint = missing_violation_text(report), again = reproduce_row(report.replay);
   if (report.is_brief || is_simulated_protocol(report)) {
     return report.timeline +
            (report.is_brief ? brief_statistics(report, palette)

@@ -67,7 +67,7 @@ Blocks listed_rows(const ListedResult& result, const Palette& palette) {
   const VerdictReason* first = conclusion.first_of_a_run();
   if (first != nullptr && (result.runs > 1 || !first->property.empty()))
     out += row("", first->text);
-  return out + command_row("reproduce", result.reproduce());
+  return out + reproduce_row(result.reproduce());
 }
 
 // `listed` is more than the number of results after an interrupt.

@@ -48,7 +48,7 @@ class SweepReport {
     if (const api::SweepPoint* point = first_failing()) {
       const std::string& heading = point->measured.heading;
       out = row("first", (heading.empty() ? "" : heading + ", ") + failure(*point)) +
-            command_row("reproduce", command(*point));
+            reproduce_row(command(*point));
     }
     if (!outcome_.points.empty()) out += Gap{} + table_blocks();
     for (const std::string& note : notes()) out += Paragraph{note};

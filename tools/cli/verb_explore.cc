@@ -104,7 +104,7 @@ Blocks variation_rows(const Registry& registry, const api::ExploreStoryOutcome& 
   if (failure) out += command_row("story", failure->shrunk_story);
   if (failure && !failure->repro.empty()) {
     const CommandLine replay = suggested_command(registry, "replay", failure->repro);
-    out += command_row("reproduce", replay.text()) + debug_row(replay, failure->steps);
+    out += reproduce_row(replay.text()) + debug_row(replay, failure->steps);
   }
   if (failure || !outcome.conclusion.passed() || coverage.cut_by == StoryCoverage::End::none)
     return out;

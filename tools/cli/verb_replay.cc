@@ -222,7 +222,7 @@ Blocks ReplayJob::command_text(const Replayed& replayed, const std::string& agai
   const Blocks stack = replayed.stack ? stack_lines(*replayed.stack, {}) : Blocks();
   Blocks text = replayed_command_text(run, stack, replay_command(run.scenario));
   if (!text.empty() || !command.expect_pass || replayed.outcome.conclusion.passed()) return text;
-  return command_row("reproduce", again);
+  return reproduce_row(again);
 }
 
 std::string ReplayJob::summary_of(const api::ReplayOutcome& outcome) const {
@@ -289,17 +289,17 @@ Report ReplayJob::report_on(const Replayed& replayed) {
   const std::vector<std::string> changed_files =
       report_changed_files(*this, outcome, command.expect_pass);
 
+  RunReport described = shown;
+  if (output.quiet && !trial) described.replay.clear();  // it is the typed command
   Document document{shown.conclusion};
   if (outcome.in_worker) {
     document.blocks = lost_run_rows(run);
   } else if (!is_lone_command() || told.timeline || told.why) {
-    document = run_document(shown, palette);
+    document = run_document(described, palette);
   } else {
-    document.blocks = command_text(replayed, shown.replay);
+    document.blocks = command_text(replayed, described.replay);
   }
   document.is_of_replay = !command.expect_pass;
-  // The typed command is all that would follow the verdict.
-  if (output.quiet && !trial) document.blocks = std::move(document.blocks).only_in(Medium::file);
   const auto members = [&](JsonWriter& out) {
     write_members(out, shown);
     write_replay_members(out, replayed, changed_files);

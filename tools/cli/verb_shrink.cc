@@ -94,9 +94,10 @@ std::optional<api::ShrinkAndSave> ShrinkJob::work() const {
 }
 
 Report ShrinkJob::report_out_of_time() const {
-  return report({concluded(api::Status::undecided,
-                           "--time ended before a smaller run was found, so nothing is saved")},
-                [&](JsonWriter& out) { out.field("scenario", failing_.name); });
+  Conclusion ended;
+  ended.add(VerdictReason{VerdictRule::limits,
+                          "--time ended before a smaller run was found, so nothing is saved"});
+  return report({ended}, [&](JsonWriter& out) { out.field("scenario", failing_.name); });
 }
 
 Blocks shrunk_story_blocks(const ShrinkOutcome& outcome) {
@@ -138,16 +139,15 @@ Document ShrinkJob::document_of(const api::ShrinkAndSave& done) const {
       out += row("also seen",
                  "other violations, with their fingerprints: " + join(outcome.slipped, ", "));
     const CommandLine replay = suggested_command(registry, "replay", path_);
-    out += command_row("reproduce", command_last(replay)) + debug_row(replay, outcome.steps) +
+    out += reproduce_row(command_last(replay)) + debug_row(replay, outcome.steps) +
            page_row(interrupted() ? "" : command.page);
   }
   const std::string summary = fmt::format(
       "the {}, shrunk from {} to {}", is_undecided_label(violation) ? "undecided run" : "violation",
       outcome.original.events, count(outcome.shrunk.events, "event"));
-  return {.conclusion =
-              concluded(interrupted() ? api::Status::interrupted : api::Status::passed, summary),
-          .blocks = out,
-          .is_of_replay = true};
+  Conclusion ended;
+  if (interrupted()) ended.add(api::interruption());
+  return {.conclusion = with_summary(ended, summary), .blocks = out, .is_of_replay = true};
 }
 
 void ShrinkJob::write(JsonWriter& out, const api::ShrinkAndSave& done) const {

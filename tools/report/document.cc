@@ -55,6 +55,10 @@ Blocks command_row(std::string label, std::string command) {
   return Row{std::move(label), std::move(command), Row::Kind::literal};
 }
 
+Blocks reproduce_row(std::string command, std::string label) {
+  return Row{std::move(label), std::move(command), Row::Kind::literal, "", true};
+}
+
 Blocks rows_under(std::string label, const std::vector<std::string>& texts, Row::Kind kind) {
   Blocks out;
   for (const std::string& text : texts) {

@@ -23,7 +23,8 @@ struct Row {
   };
   std::string label{}, text{};
   Kind kind = Kind::prose;
-  std::string subject{};  // is emphasized, and precedes the text
+  std::string subject{};    // is emphasized, and precedes the text
+  bool reproduces = false;  // a failure, so that --quiet prints it too
 };
 
 struct Paragraph {
@@ -41,6 +42,7 @@ struct StepList {
   NumberedSteps steps{};
   std::string remark{};  // follows their number: "shrunk"
   bool has_all_details = false;
+  size_t scenario = 0;  // of a campaign, whose scenarios may share a fingerprint
 };
 
 using Cells = std::vector<std::vector<std::string>>;
@@ -107,6 +109,7 @@ Blocks row(std::string label, fmt::format_string<const First&, const More&...> s
 }
 Blocks list_row(std::string label, std::string text);
 Blocks command_row(std::string label, std::string command);
+Blocks reproduce_row(std::string command, std::string label = "reproduce");
 // Only the first of the rows shows the label.
 Blocks rows_under(std::string label, const std::vector<std::string>& texts,
                   Row::Kind kind = Row::Kind::prose);

@@ -21,7 +21,7 @@ Blocks unexpected_scenario_rows(const CampaignOutcome& outcome) {
     out += row(label, name + ": " + conclusion.summary);
     const VerdictReason* first = conclusion.first_of_a_run();
     if (first != nullptr && !first->property.empty()) out += row("", first->text);
-    out += command_row("reproduce", command);
+    out += reproduce_row(command);
   }
   return out;
 }

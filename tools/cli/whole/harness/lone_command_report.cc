@@ -264,14 +264,14 @@ Blocks LoneCommandReport::failure_text(const api::SavedFailure& saved, bool is_o
   const bool is_shown = is_only_one && !results_.empty() && !saved.shrunk &&
                         std::filesystem::exists(results_ + "/timeline.txt", ignored);
   if (saved.repro.empty())
-    return out + log_row(is_shown ? results_ : "") + command_row("reproduce", failure.seed_command);
+    return out + log_row(is_shown ? results_ : "") + reproduce_row(failure.seed_command);
   // The results folder has a shorter name, and stands for its only repro.
   const bool is_stored = is_only_one && !results_.empty() && job_.command.repros.folder.empty() &&
                          job_.command.files.repro.empty();
   const CommandLine replay =
       suggested_command(job_.registry, "replay", is_stored ? results_ : saved.repro);
   return out + log_row(is_stored && is_shown ? results_ : saved.evidence) +
-         command_row("reproduce", command_last(replay)) + command_debug_row(replay);
+         reproduce_row(command_last(replay)) + command_debug_row(replay);
 }
 
 Blocks LoneCommandReport::rows_of_run(const programs::TestRun& test, RunReport /*run*/,

@@ -226,7 +226,7 @@ Blocks TestReport::rows_of_run(const programs::TestRun& test, RunReport run,
                             row("seed", seed_of_test(job_.command, run.scenario));
   run.verified = false;  // a worker describes its run before it repeats it
   return out + Gap{} + why + statistics_rows(run, job_.palette) +
-         command_row("reproduce", saved.repro.empty() ? again : "");
+         reproduce_row(saved.repro.empty() ? again : "");
 }
 
 Document TestReport::document_of(const TestOutcome& test, FuzzReport campaign) const {
