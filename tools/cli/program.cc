@@ -109,6 +109,7 @@ int run_command(const std::vector<std::string>& arguments, std::string_view buil
   const CommandLine line = parser.expand(typed);
   try {
     const Command& command = parser.parse(line);
+    printer.begin(command.line, command.output);
     if (needs_supervision(command)) {
       platform::manage_handler_output(command.output.format != "text");
       // This covers the loading, and reports what the job's own checkpoint does not.

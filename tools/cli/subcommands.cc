@@ -103,7 +103,7 @@ const Command& Parser::parse(const CommandLine& line) {
 
 std::unique_ptr<Job> Parser::load(Printer& printer) const {
   const Command& command = *chosen().command;
-  printer.begin(command.line, command.output);
+
   refuse_idle_options(command);
   return chosen().load(printer);
 }

@@ -183,7 +183,7 @@ Blocks RunPrinter::overview(const api::RunOutcome& run) const {
   }
   const std::string logs = log_rows(run.violation() != nullptr || !run.conclusion.passed());
   summary += Drawing{(summary.empty() && !logs.empty() ? "\n" : "") + logs};
-  RunReport report = report_of(job_.registry, run);
+  RunReport report = report_of(job_.registry, run, "the command, which takes a line");
   report.is_brief = true;
   report.verified = true;  // reserves a line for that row, or for a replay's longer result
   const std::string rest =
