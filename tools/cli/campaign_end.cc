@@ -49,14 +49,13 @@ CampaignEnd::CampaignEnd(const Job& job, CampaignCommand& command) : job_(job), 
   if (!command.page.empty()) page_.emplace("--report", command.page);
 }
 
-Blocks index_row(const api::FuzzOutcome& outcome, const std::string& folder) {
+Blocks index_row(const api::FuzzOutcome& outcome, const std::string& folder, const Warn& warn) {
   const auto pages = std::ranges::count_if(outcome.failures, [&](const SavedFailure& saved) {
     return !saved.repro.empty() &&
            primary_failure(outcome.campaign.scenarios[saved.scenario], saved.failure) == nullptr;
   });
   const std::string path = std::filesystem::path(folder) / "index.html";
-  std::error_code ignored;
-  const bool is_own = report::is_result_page(path) || !std::filesystem::exists(path, ignored);
+  const bool is_own = pages > 0 && report::may_save_result_page(path, warn);
   return command_row("index", pages > 1 && is_own ? path : "").only_in(Medium::terminal);
 }
 
@@ -77,8 +76,8 @@ Report CampaignEnd::report_on(const api::FuzzOutcome& outcome) {
 
   const std::vector<const SavedFailure*> failures = primary_failures(shown);
   Document document = fuzz_document(shown);
-  document.blocks +=
-      (index_row(outcome, command_.repros.folder) + resume_row(outcome)).only_in(Medium::terminal);
+  document.blocks += (index_row(outcome, command_.repros.folder, job_.warn) + resume_row(outcome))
+                         .only_in(Medium::terminal);
   Report out = job_.report(document, [&](JsonWriter& json) { write_members(json, shown); });
   for (const Problem& warning : outcome.warnings) out.add({{warning.text()}});
 

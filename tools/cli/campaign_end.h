@@ -28,8 +28,9 @@ struct CampaignCommand : Command {
 
 void add_end_options(CLI::App& verb, CampaignCommand& command);
 
-// Names the index in the folder of the repros, if that will list several failures.
-Blocks index_row(const api::FuzzOutcome& outcome, const std::string& folder);
+// Names the index in the folder of the repros, if that will list several failures. The index is
+// saved after the report, so this already warns if it cannot be.
+Blocks index_row(const api::FuzzOutcome& outcome, const std::string& folder, const Warn& warn);
 
 // Made before the first run: what cannot be written is told then. Throws InputError.
 class CampaignEnd {

@@ -136,8 +136,8 @@ Blocks failing_run_blocks(const FuzzReport& report, const SavedFailure& saved) {
   if (report.only_run && &saved == &report.failures.front()) return *report.only_run + trouble;
   // The steps say what mattered.
   const std::string swarm = saved.steps.empty() ? join(saved.failure.first.swarm, ", ") : "";
-  return set_apart(StepList{saved.steps, "shrunk"}) + last_state_lines(saved) + trouble +
-         row("swarm", with_rounded_durations(swarm)) +
+  return set_apart(StepList{saved.steps, "shrunk", false, saved.scenario}) +
+         last_state_lines(saved) + trouble + row("swarm", with_rounded_durations(swarm)) +
          row("fingerprint", hex64(saved.failure.violation.fingerprint)).only_in(Medium::file) +
          seed_row(report, saved);
 }

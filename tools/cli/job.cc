@@ -34,7 +34,11 @@ void Job::show(const Report& report) {
   const Document whole = printer.completed(report);
   printer.print(report);
   for (const Save& save : report.saves) {
-    if (save) output_errors.attempt([&] { save(whole); });
+    try {
+      if (save) output_errors.attempt([&] { save(whole); });
+    } catch (const Interrupted&) {  // the verdict stands, and the other files need no run
+      warn({"the page is not written, because its run was interrupted"});
+    }
   }
 }
 
@@ -83,6 +87,7 @@ Report Job::with_unrepeated_crash(Report repeated, platform::Death death) const 
 int Job::finish() {
   Report report;
   try {
+    printer.warn(outputs_inside_inputs());  // those that precede a long campaign
     if (!sets_own_checkpoint_) checkpoint();
     report = execute();
     report.add(outputs_inside_inputs());

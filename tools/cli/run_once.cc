@@ -117,7 +117,7 @@ Report show_state(const RunJob& job, const PreparedRun& prepared) {
     const api::RunOutcome run = api::run(job.registry, prepared, printer.run_options());
     printer.finish(run, true);
     if (const Save page = printer.files().page_of(run, ""))
-      page(run_document(report_of(job.registry, run), {}));
+      page(job.printer.completed(make_report(report_of(job.registry, run), job.output, 0)));
   }
   Conclusion whole;  // --at gives no verdict, because the rest of the run may hang
   return state_report(prepared, wanted, job.output, job.warn, &whole);

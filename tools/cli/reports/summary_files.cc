@@ -35,17 +35,17 @@ void SummaryFiles::add_junit(Report& to, const RunReport& run) {
 
 std::string junit_of(const Document& document, const std::string& name,
                      std::vector<JunitSuite> suites) {
-  std::map<uint64_t, Blocks> steps;  // by fingerprint
+  std::map<std::pair<size_t, uint64_t>, Blocks> steps;  // by scenario and fingerprint
   for (const report::Block& block : document.blocks) {
     if (const auto* list = std::get_if<StepList>(&block.content))
-      steps.try_emplace(list->steps.violation.fingerprint, *list);
+      steps.try_emplace({list->scenario, list->steps.violation.fingerprint}, *list);
   }
   bool has_failure = false;
-  for (JunitSuite& suite : suites) {
-    for (JunitCase& each : suite.cases) {
+  for (size_t i = 0; i < suites.size(); ++i) {
+    for (JunitCase& each : suites[i].cases) {
       has_failure |= !each.failure.empty();
-      if (steps.contains(each.fingerprint))
-        each.details += "\n\n" + text_of(steps[each.fingerprint], {});
+      if (const auto found = steps.find({i, each.fingerprint}); found != steps.end())
+        each.details += "\n\n" + text_of(found->second, {});
     }
   }
   if (suites.empty()) suites.push_back({name, "", {}});

@@ -167,12 +167,15 @@ bool is_result_page(const std::string& path) {
   return head.find(kResultPageMark) != std::string::npos;
 }
 
-bool save_result_page(const std::string& path, const std::string& text, const Warn& warn) {
+bool may_save_result_page(const std::string& path, const Warn& warn) {
   std::error_code ignored;
-  if (exists(std::filesystem::symlink_status(path, ignored)) && !is_result_page(path)) {
-    warn({"no page is saved as " + path + ", because another file has that name"});
-    return false;
-  }
+  if (!exists(std::filesystem::symlink_status(path, ignored)) || is_result_page(path)) return true;
+  warn({"no page is saved as " + path + ", because another file has that name"});
+  return false;
+}
+
+bool save_result_page(const std::string& path, const std::string& text, const Warn& warn) {
+  if (!may_save_result_page(path, warn)) return false;
   try {
     write_own_file("--out", path, text, warn);
     return true;

@@ -15,6 +15,9 @@ namespace ordain::report {
 std::string page_of_failure(const api::SavedFailure& saved);
 
 bool is_result_page(const std::string& path);
+// Returns false, and warns, if a file that is not such a page has that name.
+bool may_save_result_page(const std::string& path, const Warn& warn);
+
 // Never replaces a file that is not such a page. No result depends on a page, so an error is only a
 // warning. Returns whether the page is saved.
 bool save_result_page(const std::string& path, const std::string& text, const Warn& warn);

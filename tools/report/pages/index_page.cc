@@ -5,11 +5,8 @@
 
 #include "sim/base/text.h"
 #include "sim/check/conclusion/listed_names.h"
-#include "sim/explore/campaign/conclude.h"
 #include "sim/explore/campaign/fault_rule_label.h"
-#include "sim/explore/counterexample/fault_needs.h"
 #include "sim/run/export/event_text.h"
-#include "sim/run/fault_effects.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/files/folder_lock.h"
 #include "tools/files/read_file.h"
@@ -17,7 +14,6 @@
 #include "tools/report/html_page.h"
 #include "tools/report/junit.h"
 #include "tools/report/pages/failure_page.h"
-#include "tools/report/plot_page.h"
 
 namespace ordain::report {
 namespace {

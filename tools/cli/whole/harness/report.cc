@@ -242,8 +242,8 @@ Document TestReport::document_of(const TestOutcome& test, FuzzReport campaign) c
   // A timeline without a violation does not end with the result, so the verdict is repeated.
   if (campaign.only_run && !test.has_passed() && !has_violation(tally))
     out.blocks = VerdictLine{} + out.blocks + Gap{} + VerdictLine{};
-  out.blocks += rows + software_lines(job_.cluster) + index_row(test.campaign, test.repro_folder) +
-                results_row();
+  out.blocks += rows + software_lines(job_.cluster) +
+                index_row(test.campaign, test.repro_folder, job_.warn) + results_row();
   // After a failure, the next step is to fix it, and only the index says what else to try.
   out.blocks += untried_lines(test.untried, scenario.nodes)
                     .only_in(test.has_passed() ? Medium::any : Medium::file);
