@@ -31,12 +31,12 @@ TEST(Check, NothingToJudgeIsUnknown) {
   const TemporaryFolder folder;
   const Finished empty = ordain({"check", folder.file("empty.edn", ""), "--format", "json"});
   EXPECT_EQ(empty.status, 4);
-  EXPECT_NE(empty.out.find("\"verdict\": \"unknown\""), std::string::npos) << empty.out;
+  EXPECT_NE(empty.out.find("\"verdict\":\"unknown\""), std::string::npos) << empty.out;
   const std::string open =
       "{:type :invoke, :process 0, :f :txn, :value [[:append 1 1] [:r 2 nil]]}";
   const Finished none = ordain({"check", folder.file("open.edn", open), "--format", "json"});
   EXPECT_EQ(none.status, 4);
-  EXPECT_NE(none.out.find("\"serializable\": \"unknown\""), std::string::npos) << none.out;
+  EXPECT_NE(none.out.find("\"serializable\":\"unknown\""), std::string::npos) << none.out;
 }
 
 TEST(Check, OptionsSettleWhatTheRecordLeavesOpen) {

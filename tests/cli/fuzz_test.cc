@@ -85,10 +85,11 @@ TEST(Fuzz, WritesOneJsonObjectWithTheFixedKeysInOrder) {
   EXPECT_EQ(
       keys_of(report),
       (std::vector<std::string>{
-          "runs",           "first_seed", "last_seed",        "failures",       "runs_per_second",
-          "events",         "probes",     "nondeterministic", "strategy",       "scenarios",
-          "status",         "reasons",    "operations",       "never_occurred", "liveness",
-          "counts_by_type", "verified",   "interrupted",      "wall_ms",        "engine"}));
+          "runs",        "first_seed",     "last_seed",        "failures",       "runs_per_second",
+          "events",      "probes",         "nondeterministic", "strategy",       "scenarios",
+          "operations",  "never_occurred", "liveness",         "counts_by_type", "verified",
+          "interrupted", "wall_ms",        "status",           "reasons",        "summary",
+          "engine"}));
   EXPECT_EQ(report["runs"], 40);
   EXPECT_EQ(report["first_seed"], "1");
   EXPECT_EQ(report["last_seed"], "20");
@@ -229,10 +230,8 @@ TEST(Fuzz, SaysWhatShowsAFailureThatAStrategyFound) {
   EXPECT_TRUE(has(told("random", "--until-failure"), "\nreproduce  "));
   EXPECT_TRUE(has(told("random", "--until-failure"), "\nseed       1 "));
   EXPECT_TRUE(has(told("pos", "--until-failure"), "\nseed       1-"));
-  const std::string quiet = told("pos", "--quiet");
-  EXPECT_TRUE(has(quiet, "expects\ncorrupted: answers_are_prompted in ")) << quiet;
-  EXPECT_TRUE(has(quiet, ": ordain replay " + folder.path("out/"))) << quiet;
-  EXPECT_EQ(std::count(quiet.begin(), quiet.end(), '\n'), 2) << quiet;
+  EXPECT_EQ(told("pos", "--quiet"),
+            "PASSED: 1 distinct violation in 20 runs, as the scenario expects\n");
 }
 
 TEST(Fuzz, SaysTheSameWhateverTheNumberOfJobs) {

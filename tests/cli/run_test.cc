@@ -143,10 +143,10 @@ TEST(Run, WritesOneJsonObjectWithTheFixedKeysInOrder) {
   const ordered_json report = ordered_json::parse(run.out);
   EXPECT_EQ(keys_of(report),
             (std::vector<std::string>{
-                "scenario",   "protocol", "seed",       "digest",          "verdict", "expected",
-                "status",     "reasons",  "violations", "virtual_time_ns", "events",  "messages",
-                "operations", "faults",   "probes",     "liveness",        "swarm",   "verified",
-                "replay",     "wall_ms",  "engine"}));
+                "scenario",   "protocol",        "seed",    "digest",   "verdict",    "expected",
+                "violations", "virtual_time_ns", "events",  "messages", "operations", "faults",
+                "probes",     "liveness",        "swarm",   "verified", "replay",     "wall_ms",
+                "status",     "reasons",         "summary", "engine"}));
   EXPECT_EQ(keys_of(report["violations"][0]),
             (std::vector<std::string>{"property", "reason", "event", "virtual_time_ns", "node",
                                       "fingerprint"}));
@@ -295,7 +295,7 @@ TEST(Run, ManySeedsSayWhyARunWasUndecidedAsOneDoes) {
 }
 
 // What a protocol's many features were never asked for is no part of the story.
-TEST(Run, NamesAFewProbesThatWereNeverHitAndTheJsonAll) {
+TEST(Run, CountsManyProbesThatWereNeverHitAndTheJsonNamesThem) {
   const auto report = [](std::vector<std::string> more) {
     more.insert(more.begin(),
                 {"run", kRaft, "--set", "/config/check_quorum=true", "--set",
@@ -307,13 +307,10 @@ TEST(Run, NamesAFewProbesThatWereNeverHitAndTheJsonAll) {
   const auto probes =
       ordered_json::parse(report({"--seeds", "7..8", "--format", "json"}))["probes"];
   const auto missed = std::count(probes.begin(), probes.end(), 0);
-  const std::string rest = std::to_string(missed - 5) + R"( more \(--format json lists all\))";
-  EXPECT_TRUE(std::regex_search(told, std::regex("not reached:( \\w+,){4} \\w+ and " + rest)))
+  EXPECT_TRUE(has(told, "not reached: " + std::to_string(missed) + " probes (--format json"))
       << told;
+  EXPECT_EQ(probes["leader_elected"], 2);
   EXPECT_TRUE(has(report({"--timeline"}), "\nunreached  a duplicate command"));
-  const std::string many = report({"--seeds", "1..2"});
-  EXPECT_TRUE(has(many, "leader_elected 2")) << many;
-  EXPECT_TRUE(std::regex_search(many, std::regex(R"(more\s+\(--format)"))) << many;
 }
 
 // Whoever has keys in a file need not write a scenario around them.
