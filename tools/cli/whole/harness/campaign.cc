@@ -40,7 +40,7 @@ Blocks read_block(WireReader& in) {
 void name_result_of_only_run(api::FuzzOutcome& campaign) {
   const std::vector<DistinctFailure>& failures = campaign.campaign.scenarios.front().failures;
   const Conclusion own =
-      failures.empty() ? concluded(api::Status::passed, "no property is violated")
+      failures.empty() ? Conclusion{"no property is violated"}
                        : conclude(campaign.scenarios.front().scenario, failures.front().first);
   if (own.status() == campaign.status) campaign.conclusion.summary = own.summary;
 }

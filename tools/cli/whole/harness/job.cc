@@ -276,12 +276,15 @@ Report TestJob::report_on(TestOutcome test) {
   if (std::string& members = *out.members; !test.shown.members.empty())
     members += (members.empty() ? "" : ",") + test.shown.members;
   junit_.add_junit(out, "ordain test", [&] {
-    auto suites = campaign_suites(registry, campaign.scenarios, campaign.campaign);
-    for (JunitCase& each :
-         suites.front().cases) {  // CI systems track it by the name that `run` gives
-      if (each.name == "undecided" && !command.is_campaign()) each.name = "verdict";
+    if (command.is_campaign())
+      return campaign_suites(registry, campaign.scenarios, campaign.campaign);
+    // CI systems track its cases by the names that `run` gives them.
+    Conclusion own = campaign.conclusion;
+    for (VerdictReason& reason : own.reasons) {
+      if (!campaign.failures.empty()) reason.again = campaign.failures.front().failure.again;
     }
-    return suites;
+    return std::vector{junit_suite(registry, campaign.scenarios.front().scenario, own, 1,
+                                   test.tally().probes, [&](uint64_t) { return own_command(); })};
   });
   out.saves.emplace_back([&](const Document& printed) {
     results_->append("index.html",
