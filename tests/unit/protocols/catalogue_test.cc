@@ -24,7 +24,8 @@ std::vector<Payload> payloads_of(const Scenario& scenario) {
   }
   std::vector<Payload> out;
   for (const TraceEvent& event : run.world().trace().events())
-    if (event.payload && !event.payload.is<Output>()) out.push_back(event.payload);
+    if (event.payload && !event.payload.is<Output>() && event.kind != EventKind::log)
+      out.push_back(event.payload);
   for (uint32_t i = 0; i < run.world().size(); ++i) {
     const Durable* disk = run.world().disk_contents(NodeId(i));
     for (uint8_t area = 0; disk != nullptr && area < disk->area_count(); ++area) {

@@ -50,7 +50,7 @@ case_seed_token() {
   fuzz=("$ORDAIN" fuzz "${s[@]}" --strategy pct --until-failure)
   exits 1 "${fuzz[@]}" --shard 0/1 --report part
   exits 1 "$ORDAIN" merge part -q --no-shrink --junit out.xml
-  command=$(sed -n 's/^  from seed  //p' stdout | head -n 1)
+  command=$(sed -n 's/^from seed  //p' stdout | head -n 1)
   token=${command##* }
   grep -q -- "--seed $token<" out.xml
   for _ in 1 2; do exits 1 "${fuzz[@]}" --resume state --no-shrink --format json; done
