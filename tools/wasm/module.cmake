@@ -6,6 +6,7 @@ set(sim_explore_paths cause counterexample record strategy campaign/activity.cc
 list(TRANSFORM sim_explore_paths PREPEND sim/explore/)
 set(tools_api_paths history.cc inspect.cc run.cc seeds.cc text_delta.cc)
 list(TRANSFORM tools_api_paths PREPEND tools/api/)
+list(APPEND tools_api_paths tools/files/warnings.cc)  # the default receiver of a Control
 list(APPEND ordain_set_apart tools/explorer/lesson/lesson_file.cc)
 set_target_properties(sim_world PROPERTIES LINK_LIBRARIES "sim_fault;sim_machine"
   INTERFACE_LINK_LIBRARIES "sim_fault;sim_machine")
