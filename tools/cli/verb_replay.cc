@@ -356,6 +356,7 @@ Report ReplayJob::replay_each() {
                  "on a folder of " + count(repros_.size(), "repro"),
                  "name one, such as " + repros_.front());
   command.output.quiet |= !(told.verbose || told.why || told.timeline || output.json());
+  printer.begin(command.line, command.output);
   std::vector<api::Status> results;
   for (const std::string& repro : repros_) {
     command.scenario.path = repro;

@@ -56,11 +56,11 @@ Blocks unreached_rows(const Evidence& evidence, const std::map<std::string, uint
       add("fact", "facts never reported: ", evidence.findings.by_type.facts);
     add("random choice", "BUGGIFY points and picks never used: ", evidence.picks);
   }
-  lists.push_back(rare_steps_text(evidence));
-  if (gaps <= kMostNamedGaps) return rows_under("coverage", lists);
+  const Blocks rare = row(gaps == 0 ? "coverage" : "", rare_steps_text(evidence));
+  if (gaps <= kMostNamedGaps) return rows_under("coverage", lists) + rare;
   const std::string counted = "not reached: " + join(counts, ", ");
   return row("coverage", counted + " (--format json lists them)").only_in(Medium::terminal) +
-         (row("coverage", counted) + rows_under("", lists)).only_in(Medium::file);
+         (row("coverage", counted) + rows_under("", lists)).only_in(Medium::file) + rare;
 }
 
 Blocks liveness_rows(const Evidence& evidence) {

@@ -111,7 +111,7 @@ case_reach_with_a_typo() {
 case_junit_lists_possible_probes() {
   exits 0 "$ORDAIN" fuzz reach.json --runs 2 --junit out.xml
   grep -q 'name="vote_split"' out.xml
-  ! grep -q snapshot_installed out.xml stdout || fail 'an impossible probe is listed'
+  ! grep -q 'name="snapshot_installed"' out.xml || fail 'an impossible probe is listed'
 }
 
 # An aimed failure does not depend on --jobs, shards or an interruption, and it replays and shrinks.

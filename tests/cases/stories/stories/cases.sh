@@ -5,7 +5,7 @@
 # A story shows each result, and gets no background clients or healing.
 case_put_crash_get() {
   exits 0 "$ORDAIN" run "$SCENARIOS/raft/put_crash_get.json" --verify
-  prints 'c1: put x = 1 -> ok'; prints 'c1: get x -> 1 from'; prints 'liveness not checked'
+  prints 'c1: put x = 1 -> ok'; prints 'c1: get x -> 1 from'; ! grep -q '^liveness' stdout || fail 'it speaks of liveness'
   exits 0 "$ORDAIN" run "$SCENARIOS/raft/put_crash_get.json" --format json
   holds 'r["operations"]["invoked"] == 2 and r["faults"] == {"crash": 1}'
   exits 0 "$ORDAIN" fuzz "$SCENARIOS/raft/stale_leader.json" --runs 20
