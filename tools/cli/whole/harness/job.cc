@@ -276,15 +276,12 @@ Report TestJob::report_on(TestOutcome test) {
   if (std::string& members = *out.members; !test.shown.members.empty())
     members += (members.empty() ? "" : ",") + test.shown.members;
   junit_.add_junit(out, "ordain test", [&] {
-    if (command.is_campaign())
-      return campaign_suites(registry, campaign.scenarios, campaign.campaign);
-    // CI systems track its cases by the names that `run` gives them.
-    Conclusion own = campaign.conclusion;
-    for (VerdictReason& reason : own.reasons) {
-      if (!campaign.failures.empty()) reason.again = campaign.failures.front().failure.again;
+    auto suites = campaign_suites(registry, campaign.scenarios, campaign.campaign);
+    // CI systems track a case by its name, and a single test has always had that of `run`.
+    for (JunitCase& each : suites.front().cases) {
+      if (each.name == "undecided" && !command.is_campaign()) each.name = "verdict";
     }
-    return std::vector{junit_suite(registry, campaign.scenarios.front().scenario, own, 1,
-                                   test.tally().probes, [&](uint64_t) { return own_command(); })};
+    return suites;
   });
   out.saves.emplace_back([&](const Document& printed) {
     results_->append("index.html",
