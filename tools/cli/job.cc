@@ -37,7 +37,7 @@ void Job::show(const Report& report) {
     try {
       if (save) output_errors.attempt([&] { save(whole); });
     } catch (const Interrupted&) {  // the verdict stands, and the other files need no run
-      warn({"the page is not written, because its run was interrupted"});
+      warn({"--report: no page is written, because its run was interrupted"});
     }
   }
 }
