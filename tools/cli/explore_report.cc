@@ -78,10 +78,10 @@ Blocks violation_text(const ToldViolation& told) {
   return out + Gap{} + story + Gap{};
 }
 
-std::vector<std::string> probe_names(const ExploreResult& result, bool hit) {
+std::vector<std::string> unreached_probes(const ExploreResult& result) {
   std::vector<std::string> names;
   for (const auto& [name, was_hit] : result.probes) {
-    if (was_hit == hit) names.push_back(name);
+    if (!was_hit) names.push_back(name);
   }
   return names;
 }
@@ -118,26 +118,21 @@ Blocks scope_rows(const ExploreReport& report) {
     out += row("operations", "{} invoked, of which {} succeeded on some path",
                result.input->invoked.size(), result.input->ok.size());
   }
-  out +=
-      row("stored", "{}, {}, {}", count(result.local_states, "local state"),
-          count(result.message_kinds, "distinct message"), count(result.ledgers, "monitor state"));
   if (!result.by_history.empty()) {
     out += row("note",
                "these are identified by their whole history, so equal states are not merged: " +
                    join(result.by_history, ", "));
   }
-  const std::vector<std::string> hit = probe_names(result, true);
-  const std::vector<std::string> missed = probe_names(result, false);
-  if (!hit.empty()) out += row("probes", "reached: " + join(hit, ", "));
+
+  const std::vector<std::string> missed = unreached_probes(result);
+
   // That something cannot be is a finding; that it was not seen says little.
   if (!missed.empty()) {
     out +=
         row("coverage", result.complete() ? "unreachable within the bounds: " + join(missed, ", ")
                                           : "not reached: " + some_of(missed));
   }
-  return out + row("speed", "{} states per second, {} bytes per state", report.states_per_second(),
-                   report.bytes_per_state())
-                   .only_in(Medium::terminal);
+  return out;
 }
 
 void write_violations(JsonWriter& out, const ExploreReport& report, const Names& names) {

@@ -205,9 +205,13 @@ Blocks scenario_rows(const FuzzReport& report, size_t i) {
   for (const DistinctFailure& failure : outcome.failures) {
     if (!failure.expected && !failure.is_undecided()) return out;
   }
+  // A protocol has dozens of probes, but those of a program tell what its servers did.
+  const std::string hit =
+      scenario.nodes.subject() == TestSubject::protocol ? "" : counts_text(outcome.probes);
   return out + unchecked_row(switched_off_properties(scenario, report.registry)) +
          one_size_row(report.scenarios, report.outcome, i) +
          evidence_rows(outcome.evidence, outcome.runs, outcome.probes) +
+         row("probes", hit.empty() ? "" : "runs that reached each: " + hit) +
          missing_faults_row(scenario, outcome) + row("reach", reach_text(outcome));
 }
 
