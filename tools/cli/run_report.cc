@@ -186,9 +186,14 @@ std::string brief_of(const RunReport& report) {
                   report.seed_token.empty() ? std::to_string(result.seed) : report.seed_token);
   if (!report.conclusion.passed() || result.verdict != Verdict::pass)
     out += ": " + report.conclusion.summary;
-  for (const Violation& violation : result.violations)
-    out +=
-        "; " + (result.violations.size() > 1 ? violation.property + ": " : "") + violation.reason;
+  const bool is_shrunk_run = report.shows_other_run && report.shown != nullptr;
+  const std::vector<Violation> violations =
+      is_shrunk_run ? std::vector{report.shown->violation} : result.violations;
+  for (const Violation& violation : violations) {
+    const std::string& reason = violation.reason;  // a program's output follows its first line
+    out += "; " + (violations.size() > 1 ? violation.property + ": " : "") +
+           reason.substr(0, reason.find('\n'));
+  }
   if (report.why != nullptr) out += "; why: " + report.why->cause;
   return report.live ? out : out + "; digest " + result.digest.hex();
 }

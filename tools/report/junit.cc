@@ -79,8 +79,10 @@ JunitCase failed_case(const VerdictReason& reason, const char* undecided_name) {
       is_undecided && reason.rule != VerdictRule::reach ? undecided_name : enum_name(reason.rule));
   if (reason.runs == 0) return {rule, (is_undecided ? "undecided: " : "") + reason.text, "", ""};
   const std::string name = reason.property.empty() ? rule : reason.property;
-  std::string details = reason.text + "; seed " + std::to_string(reason.seed);
-  if (reason.fingerprint != 0) details += ", fingerprint " + hex64(reason.fingerprint);
+  // A search may have made choices that its seed alone does not repeat, unlike its command.
+  std::string details =
+      reason.text + (reason.again.empty() ? "; seed " + std::to_string(reason.seed) : "");
+  if (reason.fingerprint != 0) details += "; fingerprint " + hex64(reason.fingerprint);
   if (!reason.again.empty()) details += "; reproduce: " + reason.again;
   const std::string what = is_undecided ? "undecided" : name + " violated";
   return {name, what + " in " + count(reason.runs, "run"), details, "", reason.fingerprint};

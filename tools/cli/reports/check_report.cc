@@ -66,8 +66,10 @@ Document check_document(const CheckRequest& request, const Judgement& judgement,
   for (const std::string& note : judgement.history.notes)
     out += Blocks(Drawing{message_lines(stdout, "note: ", note)}).only_in(Medium::terminal) +
            row("note", note).only_in(Medium::file);
-  return {concluded(api::status_of(judgement.answer), verdict), out,
-          fmt::format("{}: {}: {}", request.path, checked, verdict)};
+  Conclusion conclusion = concluded(api::status_of(judgement.answer), verdict);
+  if (judgement.answer == Answer::Unknown && !judgement.anomalies.empty())
+    conclusion.reasons = {{VerdictRule::checkers, judgement.anomalies.front().explanation}};
+  return {conclusion, out, fmt::format("{}: {}: {}", request.path, checked, verdict)};
 }
 
 void write_members(JsonWriter& out, const CheckRequest& request, const CheckResult& result) {

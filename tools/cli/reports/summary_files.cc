@@ -37,8 +37,12 @@ std::string junit_of(const Document& document, const std::string& name,
                      std::vector<JunitSuite> suites) {
   std::map<std::pair<size_t, uint64_t>, Blocks> steps;  // by scenario and fingerprint
   for (const report::Block& block : document.blocks) {
-    if (const auto* list = std::get_if<StepList>(&block.content))
-      steps.try_emplace({list->scenario, list->steps.violation.fingerprint}, *list);
+    const auto* list = std::get_if<StepList>(&block.content);
+    if (list == nullptr) continue;
+    // The nodes and values of a shrunk run may differ from those of the found one.
+    const Violation& violation = list->steps.violation;
+    const Paragraph reason{list->remark.empty() ? "" : "After shrinking: " + violation.reason};
+    steps.try_emplace({list->scenario, violation.fingerprint}, reason + Blocks(*list));
   }
   bool has_failure = false;
   for (size_t i = 0; i < suites.size(); ++i) {

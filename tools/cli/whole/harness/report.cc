@@ -213,10 +213,6 @@ Blocks TestReport::rows_of_run(const programs::TestRun& test, RunReport run,
   }
   // A cluster's timeline has little but its faults. Other timelines are too long for a pass.
   const bool passed = run.conclusion.passed() && result.verdict == Verdict::pass;
-  if (!saved.steps.empty()) {
-    run.shown = &saved.steps;
-    run.shows_other_run = true;
-  }
   if (run.shown != nullptr) {
     out += set_apart(StepList{*run.shown, run.shows_other_run ? "shrunk" : ""});
   } else if (!passed || run.names.groups().is_cluster_file()) {

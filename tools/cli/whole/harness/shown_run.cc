@@ -120,6 +120,10 @@ ShownRun TestJob::describe(const programs::TestRun& test, const std::string& aga
                 variable_command(*this, test.run, command.seed.text,
                                  seed_command(seed_of_test(command, test.run.scenario))));
   run.verified = test.tally.verified > 0;
+  if (!saved.steps.empty()) {
+    run.shown = &saved.steps;
+    run.shows_other_run = true;
+  }
   if (is_seed_token(command.seed.text)) run.seed_token = command.seed.text;
   if (command.has_one_run()) run.timeline = Drawing{story_->text(test.run.violation())};
   const auto members = [&](JsonWriter& out) {
