@@ -22,7 +22,7 @@ case_time_ends_a_run() { # slow
   exits 4 "$ORDAIN" run endless.json --seed 7 --time 1ms -j 1 --format json --junit j.xml
   grep -q 'seeds: 7' j.xml
   holds "r['unfinished_seeds'] == ['7'] and not r['interrupted']"
-  exits 4 "$ORDAIN" fuzz endless.json --seed 7 --time 500ms -j 1 -q
+  exits 4 "$ORDAIN" fuzz endless.json --seed 7 --time 500ms -j 1
   grep -q '^unfinished .* seed 7-' stdout
   exits 4 "$ORDAIN" shrink endless.json --time 1ms
 }

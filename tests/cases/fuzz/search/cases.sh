@@ -22,8 +22,9 @@ case_never_occurred() { # slow
   for shard in 0 1; do exits 0 "${fuzz[@]}" --shard $shard/2 --report parts/; done
   exits 0 "$ORDAIN" merge parts --format json
   never | cmp - whole
+  messages=$(value 'len(r["never_occurred"]["messages"])')
   exits 0 "$ORDAIN" merge parts
-  grep -q 'messages never received: ' stdout
+  grep -q "^coverage   not reached: .* $messages messages" stdout
 }
 
 # A timer of the bundled clients is expected to fire only if a setting enables it.

@@ -107,8 +107,8 @@ case_launchers() {
   if grep -q HOME stdout; then fail 'a late crash has the note'; fi
 }
 
-# std::random_device follows the seed without CPUID traps, and only an affected program gets a
-# warning.
+# std::random_device follows the seed without CPUID traps, and only an affected program is
+# blamed.
 case_random_device() { # slow
   export ORDAIN_REAL_CPUID=1
   c++ -c random.cpp
@@ -121,7 +121,7 @@ case_random_device() { # slow
   done
   [ "$(uname -m)" = x86_64 ] || exit 0
   c++ -DUNASKED -mrdrnd random.cpp -o unasked
-  program 3 unasked "${python[@]}"; says 'warning: .*/unasked can take random numbers'
+  program 3 unasked "${python[@]}"; says 'Likely cause: .*/unasked can take random numbers'
 }
 
 # A repro records its processor. On the other one, replay says what to expect, and requires the
