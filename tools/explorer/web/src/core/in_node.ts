@@ -7,7 +7,7 @@ import {CoreModule} from './core';
 import {parseAnswer} from './core_error';
 import type {Core} from './questions';
 
-const kRoot = fileURLToPath(new URL('../../../../..', import.meta.url));
+export const kRoot = fileURLToPath(new URL('../../../../..', import.meta.url));
 const kCore = process.env.ORDAIN_CORE ?? `${kRoot}/build/wasm/ordain_core.wasm`;
 
 let module: Promise<WebAssembly.Module> | undefined;

@@ -9,7 +9,7 @@
   import type {Explorer} from '../../model/explorer.svelte';
   import type {Library} from '../../model/library';
   import {prose, sentence} from '../../model/story';
-  import {type Armed, Armer, parseScenario} from './arming';
+  import {type Armed, Armer, exampleFile, parseScenario} from './arming';
 
   type Mutant = Catalogue['mutants'][number];
   const {explorer, library, close}: {explorer: Explorer; library: Library; close: () => void} = $props();
@@ -25,7 +25,8 @@
   let started: ReturnType<typeof startCore> | undefined, armer: Armer | undefined;
   onDestroy(() => void started?.then(core => core.close()));
   async function arm(bug: Mutant, names: string[]): Promise<Armed> {
-    const plan = experiment.plan!, file = fileOf(bug.scenario);
+    const plan = experiment.plan!, own = fileOf(bug.scenario);
+    const file = own && exampleFile(own, each => library.entries.some(entry => entry.file === each));
     try {
       const core = await (started ??= startCore());
       return await (armer ??= new Armer(core)).arm(plan, names, file && await library.text(file));

@@ -1,10 +1,11 @@
+import {existsSync} from 'node:fs';
 import {beforeAll, expect, it} from 'vitest';
-import {coreInNode, textOf} from '../../core/in_node';
+import {coreInNode, kRoot, textOf} from '../../core/in_node';
 import type {Catalogue} from '../../core/protocol';
 import type {Core} from '../../core/questions';
 import {type Change, mutants, needed} from '../../model/changes';
 import {refusalOf} from '../../model/source';
-import {Armer} from './arming';
+import {Armer, exampleFile} from './arming';
 
 let core: Core, armer: Armer, all: Catalogue['mutants'];
 beforeAll(async () => {
@@ -13,7 +14,8 @@ beforeAll(async () => {
   all = (await core.ask({do: 'catalogue'})).mutants;
 });
 
-const exampleOf = ({scenario}: Catalogue['mutants'][number]) => textOf(scenario.replace(/^scenarios\/|\.json$/g, ''));
+const exampleOf = ({scenario}: Catalogue['mutants'][number]) =>
+  textOf(exampleFile(scenario.replace(/^scenarios\/|\.json$/g, ''), file => existsSync(`${kRoot}/scenarios/${file}.json`)));
 const inRaft = (names: string[], changes: Change[] = [], scenario = textOf('raft/leader_crash')) =>
   armer.arm({scenario, changes}, names, names.length ? exampleOf(all.find(m => m.protocol === 'raft' && m.name === names.at(-1))!) : undefined);
 

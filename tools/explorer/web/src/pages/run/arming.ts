@@ -16,6 +16,12 @@ const treeOf = (value?: Json): Tree => (isTree(value) ? value : {});
 export const parseScenario = (text: string) => treeOf(JSON.parse(toStrictJson(text)));
 const without = (settings: string[], one: string) => settings.filter(other => other !== one);
 
+// A story's entries would turn the user's scenario into a story, which checks no liveness. So where a mutant's own
+// scenario has become a story, its earlier form, which asks for the same in its settings, serves as the example.
+export function exampleFile(own: string, exists: (file: string) => boolean): string {
+  return exists(`until_0_14/${own}`) ? `until_0_14/${own}` : own;
+}
+
 export class Armer {
   private schema?: Promise<ScenarioSchema>;
 
