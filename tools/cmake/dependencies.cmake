@@ -5,6 +5,7 @@ find_package(Threads REQUIRED)
 string(FIND "${CMAKE_CXX_COMPILER}" "$ENV{CONDA_PREFIX}/" conda_at)
 if(DEFINED ENV{CONDA_PREFIX} AND conda_at EQUAL 0)  # conda's compiler takes conda's libraries
   list(PREPEND CMAKE_PREFIX_PATH $ENV{CONDA_PREFIX})
+  list(APPEND CMAKE_IGNORE_PATH /usr/include)  # it does not search there
 endif()
 
 if(EXISTS ${ordain_unpacked}/include/boost)
