@@ -20,12 +20,14 @@ correct_protocols() {
 
 # check FILE: each seed by itself, then as a campaign, whose strategies make other choices.
 check() {
-  local told status=0 out
+  local told status=0 out rules=()
+  # These files keep their text for saved runs, which have the rules of their release.
+  [[ $1 != scenarios/until_0_14/* ]] || rules=(--set '/fault_semantics="0.14"')
   out=$(mktemp -d)
-  told=$("$ORDAIN" run "$1" --seeds "1..$runs" 2>&1) || status=$?
+  told=$("$ORDAIN" run "$1" "${rules[@]}" --seeds "1..$runs" 2>&1) || status=$?
   [ $status = 0 ] || printf '%s: run: %s\n' "$1" "$(grep -m1 -E '^(seed|error)' <<<"$told")"
   status=0
-  told=$("$ORDAIN" fuzz "$1" --runs "$runs" --no-shrink --out "$out" 2>&1) || status=$?
+  told=$("$ORDAIN" fuzz "$1" "${rules[@]}" --runs "$runs" --no-shrink --out "$out" 2>&1) || status=$?
   [ $status = 0 ] || printf '%s: fuzz: %s\n' "$1" "$(grep -m1 -A1 -E '^(violated|UNDECIDED|error)' <<<"$told" | tr -s ' \n' ' ')"
   rm -r "$out"
 }
