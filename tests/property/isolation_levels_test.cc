@@ -87,6 +87,9 @@ void expect_accused_with(Level level, bool Mechanisms::*defect) {
 TEST(ReferenceDatabase, ReadUncommittedHolds) { expect_never_accused(Level::ReadUncommitted); }
 TEST(ReferenceDatabase, ReadCommittedHolds) { expect_never_accused(Level::ReadCommitted); }
 TEST(ReferenceDatabase, SnapshotIsolationHolds) { expect_never_accused(Level::SnapshotIsolation); }
+TEST(ReferenceDatabase, StrongSnapshotIsolationHolds) {
+  expect_never_accused(Level::StrongSnapshotIsolation);
+}
 TEST(ReferenceDatabase, RepeatableReadHolds) { expect_never_accused(Level::RepeatableRead); }
 TEST(ReferenceDatabase, SerializableHolds) { expect_never_accused(Level::Serializable); }
 TEST(ReferenceDatabase, StrongSessionSnapshotIsolationHolds) {
@@ -127,6 +130,7 @@ TEST(DefectiveDatabase, StaleReadsRefuteTheSessionLevelsAndStrictSerializability
   expect_too_weak(Level::StrongSessionSnapshotIsolation, Level::SnapshotIsolation);
   expect_too_weak(Level::StrongSessionSerializable, Level::Serializable);
   expect_too_weak(Level::StrictSerializable, Level::StrongSessionSerializable);
+  expect_too_weak(Level::StrongSnapshotIsolation, Level::StrongSessionSnapshotIsolation);
 }
 
 TEST(DefectiveDatabase, LostWritesRefuteSessionSnapshotsAndStrictSerializability) {

@@ -246,6 +246,8 @@ Mechanisms mechanisms_for(Level level, uint64_t seed) {
       return {.reads = Reads::SessionSnapshot, .writes = writes};
     case Level::StrongSessionSerializable:
       return {.reads = Reads::SessionSnapshot, .writes = writes, .validate_reads = true};
+    case Level::StrongSnapshotIsolation:
+      return {.reads = Reads::FreshSnapshot, .writes = writes};
     case Level::StrictSerializable:
       break;
   }

@@ -12,9 +12,11 @@ namespace {
 
 // The levels that depend on the order of versions, each before those it implies: once one holds,
 // so do the weaker ones, which is the usual case and costs one decision.
-constexpr std::array<Level, 6> kStrongestFirst = {
-    Level::StrictSerializable, Level::StrongSessionSerializable,      Level::RepeatableRead,
-    Level::Serializable,       Level::StrongSessionSnapshotIsolation, Level::SnapshotIsolation,
+constexpr std::array<Level, 7> kStrongestFirst = {
+    Level::StrictSerializable,      Level::StrongSessionSerializable,
+    Level::RepeatableRead,          Level::Serializable,
+    Level::StrongSnapshotIsolation, Level::StrongSessionSnapshotIsolation,
+    Level::SnapshotIsolation,
 };
 
 class Checker {
@@ -45,8 +47,11 @@ class Checker {
 Result Checker::run() {
   result_.transactions = transactions_.size();
   result_.operations = transactions_.op_count();
-  result_.judged.fill(true);
-  result_.judged[index_of(Level::StrictSerializable)] = transactions_.has_real_time;
+  for (size_t i = 0; i < kLevels; ++i) {
+    const Level level = static_cast<Level>(i);
+    result_.judged[i] = options_.only.value_or(level) == level &&
+                        (transactions_.has_real_time || order_of(level) != Order::RealTime);
+  }
   analysis_ = transactions_.type == DataType::ListAppend ? analyse_list_append(transactions_)
                                                          : analyse_register(transactions_);
   graph_ = DependencyGraph(transactions_, analysis_.member, analysis_.edges, analysis_.hubs);
@@ -104,8 +109,9 @@ void Checker::judge_by_findings() {
 }
 
 void Checker::judge_by_cycles() {
-  const CycleReport report =
-      find_cycles(graph_, analysis_, transactions_.has_real_time, options_.cycle_steps);
+  const bool real_time = result_.judged[index_of(Level::StrongSnapshotIsolation)] ||
+                         result_.judged[index_of(Level::StrictSerializable)];
+  const CycleReport report = find_cycles(graph_, analysis_, real_time, options_.cycle_steps);
   for (size_t i = 0; i < kLevels; ++i) {
     if (report.refuted[i]) settle(static_cast<Level>(i), Verdict::Violated);
   }
@@ -125,9 +131,7 @@ void Checker::judge_by_orders() {
 void Checker::decide(Level level) {
   if (analysis_.chains.empty()) return settle(level, Verdict::Holds);
   // Lists: what nobody read can take any place in a serial order (its neighbours were certain).
-  const bool snapshot =
-      level == Level::SnapshotIsolation || level == Level::StrongSessionSnapshotIsolation;
-  if (analysis_.observed_version_order && !snapshot) return settle(level, Verdict::Holds);
+  if (analysis_.observed_version_order && !is_snapshot(level)) return settle(level, Verdict::Holds);
   Polygraph polygraph(transactions_, graph_, analysis_, level);
   const Decision decision =
       polygraph.decide(options_.order_steps,

@@ -5,6 +5,7 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "sim/check/isolation/analysis.h"
@@ -18,11 +19,13 @@ struct Options {
   uint64_t order_steps = 2'000'000'000;
   // Leaves out the guesses and the pruning before the search: slow, for tests.
   bool search_only = false;
+  // If set, the orders of writes are searched for this level alone, and no other counts as judged.
+  std::optional<Level> only{};
 };
 
 struct Result {
   LevelVerdicts levels{};
-  // Strict serializability means nothing where the record holds no real-time order.
+  // The levels with real-time order mean nothing where the record holds none.
   std::array<bool, kLevels> judged{};
   std::vector<Finding> anomalies;             // a few of each kind
   std::array<uint64_t, kAnomalies> counts{};  // of those that show without a cycle

@@ -15,11 +15,6 @@ constexpr uint32_t kMostOfAClass = 8;
 // that, PivotSearch is cheaper.
 constexpr uint64_t kStepsPerNode = 64, kStepsAtLeast = 10'000;
 
-constexpr EdgeMask order_mask(Order order) {
-  if (order == Order::Data) return 0;
-  return order == Order::Process ? kProcess : kProcess | kRealTime;
-}
-
 struct Projection {
   EdgeMask mask = 0;
   Shape shape = Shape::Whole;
@@ -27,24 +22,10 @@ struct Projection {
 
 // The edges whose cycles refute a level.
 Projection projection_of(Level level) {
-  switch (level) {
-    case Level::ReadUncommitted:
-      return {kWW, Shape::Whole};
-    case Level::ReadCommitted:
-      return {kCommittedData, Shape::Whole};
-    case Level::SnapshotIsolation:
-      return {kData, Shape::Split};
-    case Level::StrongSessionSnapshotIsolation:
-      return {kData | kProcess, Shape::Split};
-    case Level::RepeatableRead:
-    case Level::Serializable:
-      return {kData, Shape::Whole};
-    case Level::StrongSessionSerializable:
-      return {kData | kProcess, Shape::Whole};
-    case Level::StrictSerializable:
-      break;
-  }
-  return {kData | kProcess | kRealTime, Shape::Whole};
+  if (level == Level::ReadUncommitted) return {kWW, Shape::Whole};
+  if (level == Level::ReadCommitted) return {kCommittedData, Shape::Whole};
+  return {static_cast<EdgeMask>(kData | order_mask(order_of(level))),
+          is_snapshot(level) ? Shape::Split : Shape::Whole};
 }
 
 class Search {

@@ -14,6 +14,12 @@
 
 namespace ordain::check::isolation {
 
+// The edges that an order adds to those of the data.
+constexpr EdgeMask order_mask(Order order) {
+  if (order == Order::Data) return 0;
+  return order == Order::Process ? kProcess : kProcess | kRealTime;
+}
+
 struct CycleStep {
   uint32_t transaction = 0;
   uint32_t key = kNone;  // of the edge that leads on from here

@@ -177,14 +177,9 @@ Finding explain(const Transactions& transactions, const Cycle& cycle) {
 
 Finding explain(const Transactions& transactions, Level level, const Refutation& refutation) {
   const Words words(transactions);
-  const bool snapshot =
-      level == Level::SnapshotIsolation || level == Level::StrongSessionSnapshotIsolation;
   Finding finding;
-  finding.kind = snapshot ? Anomaly::NoSnapshotOrder : Anomaly::NoSerialOrder;
-  if (level == Level::StrictSerializable) finding.order = Order::RealTime;
-  if (level == Level::StrongSessionSerializable || level == Level::StrongSessionSnapshotIsolation) {
-    finding.order = Order::Process;
-  }
+  finding.kind = is_snapshot(level) ? Anomaly::NoSnapshotOrder : Anomaly::NoSerialOrder;
+  finding.order = order_of(level);
   for (const auto& cycle : refutation.cycles) finding.cycles.push_back(words.links(cycle));
   if (!finding.cycles.empty()) finding.transactions = members(finding.cycles.front());
   if (refutation.has_pair) {

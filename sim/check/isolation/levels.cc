@@ -11,6 +11,7 @@ constexpr std::array<std::string_view, kLevels> kLevelNames = {
     "serializable",
     "strong-session-snapshot-isolation",
     "strong-session-serializable",
+    "strong-snapshot-isolation",
     "strict-serializable",
 };
 
@@ -69,21 +70,10 @@ Strength strength(Level level) {
       return Strength::Committed;
     case Level::SnapshotIsolation:
     case Level::StrongSessionSnapshotIsolation:
+    case Level::StrongSnapshotIsolation:
       return Strength::Snapshot;
     default:
       return Strength::Serial;
-  }
-}
-
-Order order(Level level) {
-  switch (level) {
-    case Level::StrongSessionSnapshotIsolation:
-    case Level::StrongSessionSerializable:
-      return Order::Process;
-    case Level::StrictSerializable:
-      return Order::RealTime;
-    default:
-      return Order::Data;
   }
 }
 
@@ -96,6 +86,21 @@ Strength least_refuted(Anomaly anomaly) {
 
 }  // namespace
 
+Order order_of(Level level) {
+  switch (level) {
+    case Level::StrongSessionSnapshotIsolation:
+    case Level::StrongSessionSerializable:
+      return Order::Process;
+    case Level::StrongSnapshotIsolation:
+    case Level::StrictSerializable:
+      return Order::RealTime;
+    default:
+      return Order::Data;
+  }
+}
+
+bool is_snapshot(Level level) { return strength(level) == Strength::Snapshot; }
+
 std::string_view level_name(Level level) { return kLevelNames[index_of(level)]; }
 
 std::optional<Level> level_named(std::string_view name) {
@@ -106,7 +111,7 @@ std::optional<Level> level_named(std::string_view name) {
 }
 
 bool implies(Level strong, Level weak) {
-  return strength(strong) >= strength(weak) && order(strong) >= order(weak);
+  return strength(strong) >= strength(weak) && order_of(strong) >= order_of(weak);
 }
 
 std::string_view anomaly_name(Anomaly anomaly) {
@@ -128,7 +133,7 @@ std::string_view order_suffix(Order order) {
 }
 
 bool refutes(Anomaly anomaly, Order needed, Level level) {
-  return strength(level) >= least_refuted(anomaly) && order(level) >= needed;
+  return strength(level) >= least_refuted(anomaly) && order_of(level) >= needed;
 }
 
 }  // namespace ordain::check::isolation

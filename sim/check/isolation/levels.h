@@ -20,9 +20,10 @@ enum class Level : uint8_t {
   Serializable,
   StrongSessionSnapshotIsolation,
   StrongSessionSerializable,
+  StrongSnapshotIsolation,
   StrictSerializable,
 };
-inline constexpr size_t kLevels = 8;
+inline constexpr size_t kLevels = 9;
 
 constexpr size_t index_of(Level level) { return static_cast<size_t>(level); }
 
@@ -63,6 +64,11 @@ inline constexpr size_t kAnomalies = 19;
 
 // Which order between transactions, beyond data, a cycle needs.
 enum class Order : uint8_t { Data, Process, RealTime };
+
+// The order that a level's transactions must keep.
+Order order_of(Level level);
+// Whether a level is snapshot isolation, with or without such an order.
+bool is_snapshot(Level level);
 
 // "G-single-realtime", "G1a".
 std::string_view anomaly_name(Anomaly anomaly);

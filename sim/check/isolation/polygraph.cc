@@ -2,28 +2,13 @@
 
 #include <algorithm>
 
+#include "sim/check/isolation/cycles.h"
 #include "sim/check/isolation/reachability.h"
 
 namespace ordain::check::isolation {
 namespace {
 
 constexpr uint64_t kMostPairs = uint64_t{1} << 24;
-
-bool snapshot(Level level) {
-  return level == Level::SnapshotIsolation || level == Level::StrongSessionSnapshotIsolation;
-}
-
-EdgeMask mask_for(Level level) {
-  switch (level) {
-    case Level::StrongSessionSnapshotIsolation:
-    case Level::StrongSessionSerializable:
-      return kData | kProcess;
-    case Level::StrictSerializable:
-      return kData | kProcess | kRealTime;
-    default:
-      return kData;
-  }
-}
 
 }  // namespace
 
@@ -32,8 +17,8 @@ Polygraph::Polygraph(const Transactions& transactions, const DependencyGraph& gr
     : transactions_(transactions),
       graph_(graph),
       analysis_(analysis),
-      split_(snapshot(level)),
-      mask_(mask_for(level)) {
+      split_(is_snapshot(level)),
+      mask_(static_cast<EdgeMask>(kData | order_mask(order_of(level)))) {
   base_ = split_ ? 2 * transactions.size() : transactions.size();
   nodes_ = base_ + graph.nodes() - transactions.size();
   add_certain();
@@ -143,25 +128,51 @@ uint64_t Polygraph::all_pairs() const {
   return pairs;
 }
 
+// Visits the pairs that need an order, and that the guess has `least` to `most` places apart.
+template <class Visit>
+void Polygraph::for_each_near(uint32_t least, uint32_t most, Visit visit) const {
+  for (size_t i = 0; i < sorted_.size(); ++i) {
+    for (size_t j = i + least; j < sorted_.size() && j <= i + most; ++j) {
+      const uint32_t a = sorted_[i], b = sorted_[j];
+      if (analysis_.chains[a].key != analysis_.chains[b].key) break;
+      if (run_[a] != run_[b] && !(point(a) && point(b))) visit(a, b);
+    }
+  }
+}
+
+// Pairs the chains that the guess has at most `distance` apart.
+void Polygraph::pair_near(uint32_t distance) {
+  pairs_.clear();
+  for_each_near(1, distance, [&](uint32_t a, uint32_t b) { pairs_.push_back({a, b}); });
+  state_.assign(pairs_.size(), State::Open);
+  out_.left = pairs_.size();
+}
+
 // Whether the level holds if all chains further apart than `distance` are in the guessed order.
 // That order is transitive, so it takes edges only up to twice the distance.
 bool Polygraph::holds_near_guess(uint32_t distance, uint64_t step_budget) {
   Polygraph trial = *this;
-  trial.pairs_.clear();
-  for (size_t i = 0; i < sorted_.size(); ++i) {
-    for (size_t j = i + 1; j < sorted_.size() && j <= i + 2 * distance + 1; ++j) {
-      const uint32_t a = sorted_[i], b = sorted_[j];
-      if (analysis_.chains[a].key != analysis_.chains[b].key) break;
-      if (run_[a] == run_[b] || (point(a) && point(b))) continue;
-      j > i + distance ? trial.add_order(a, b) : trial.pairs_.push_back({a, b});
-    }
-  }
-  trial.state_.assign(trial.pairs_.size(), State::Open);
-  trial.out_.left = trial.pairs_.size();
+  trial.pair_near(distance);
+  for_each_near(distance + 1, 2 * distance + 1,
+                [&](uint32_t a, uint32_t b) { trial.add_order(a, b); });
   if (topological(trial.edges_).size() == nodes_ && trial.prune(step_budget))
     trial.search(step_budget);
   out_.steps = trial.out_.steps;
   return trial.out_.verdict == Verdict::Holds;
+}
+
+// Whether pruning refutes the level from the pairs within `distance` alone. Its steps count
+// only in the end, so that they are not missing from the other attempts.
+bool Polygraph::is_refuted_near_guess(uint32_t distance, uint64_t step_budget) {
+  Polygraph trial = *this;
+  trial.out_.steps = 0;
+  trial.pair_near(distance);
+  const bool is_refuted = !trial.prune(step_budget);
+  steps_aside_ += trial.out_.steps;
+  if (!is_refuted) return false;
+  out_.verdict = Verdict::Violated;
+  out_.refutation = std::move(trial.out_.refutation);
+  return true;
 }
 
 // Shorter than the nodes when there is a cycle.
@@ -250,6 +261,7 @@ Decision Polygraph::decide(uint64_t step_budget, Means means) {
   } else {
     prune_and_search(step_budget);
   }
+  out_.steps += steps_aside_;
   return out_;
 }
 
@@ -263,9 +275,11 @@ void Polygraph::prune_and_search(uint64_t step_budget) {
   }
   for (const uint32_t distance : {8, 32, 128}) {
     if (all_pairs() < uint64_t{4} * distance * sorted_.size()) break;
-    if (!holds_near_guess(distance, step_budget / 4)) continue;
-    out_.verdict = Verdict::Holds;
-    return;
+    if (holds_near_guess(distance, step_budget / 4)) {
+      out_.verdict = Verdict::Holds;
+      return;
+    }
+    if (is_refuted_near_guess(distance, step_budget / 4)) return;
   }
   if (!make_pairs() || !prune(step_budget)) return;
   if (out_.left == 0 || guess()) {

@@ -11,7 +11,8 @@
 //     little else open; then every pair that those did not order. Guess again after each;
 //  3. search over the pairs left (order_solver.h).
 // The pairs of a key with many chains are too many, so steps 2 and 3 are first tried with only the
-// chains that the guess has near each other left open.
+// chains that the guess has near each other left open. With the others in the guessed order, that
+// may show that the level holds; without them, pruning may refute it.
 //
 // Nodes: for snapshot isolation each transaction is its begin and its commit (see cycles.h), else
 // it is one node. Readers of a chain's last version meet in a node of their own, so that "this
@@ -86,7 +87,11 @@ class Polygraph {
   void find_runs();
   bool make_pairs();
   uint64_t all_pairs() const;
+  template <class Visit>
+  void for_each_near(uint32_t least, uint32_t most, Visit visit) const;
+  void pair_near(uint32_t distance);
   bool holds_near_guess(uint32_t distance, uint64_t step_budget);
+  bool is_refuted_near_guess(uint32_t distance, uint64_t step_budget);
   std::vector<uint32_t> topological(const Edges& edges) const;
   std::vector<uint32_t> chronological() const;
   bool guess();
@@ -126,6 +131,7 @@ class Polygraph {
   std::vector<Pair> pairs_;
   std::vector<State> state_;         // by pair
   std::vector<uint8_t> impossible_;  // by pair: bit 0 first before second, bit 1 the reverse
+  uint64_t steps_aside_ = 0;
   Decision out_;
 };
 

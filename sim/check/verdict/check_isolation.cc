@@ -28,18 +28,6 @@ Answer answer_of(check::isolation::Verdict verdict) {
   return Answer::Unknown;
 }
 
-// The level whose verdict is the answer.
-Level asked_for(const CheckRequest& request, const Result& result) {
-  const auto named = check::isolation::level_named(request.property);
-  const bool strict = result.judged[index_of(Level::StrictSerializable)];
-  if (!named) return strict ? Level::StrictSerializable : Level::StrongSessionSerializable;
-  if (result.judged[index_of(*named)]) return *named;
-  throw InputError(
-      request.path,
-      Problem{"", "the history has no real-time order, which " + request.property + " requires", "",
-              "strong-session-serializable needs only the session order"});
-}
-
 void count_observations(const Transactions& transactions, Judgement& out) {
   for (uint32_t t = 0; t < transactions.size(); ++t) {
     if (transactions[t].outcome != check::Outcome::Ok) continue;
@@ -68,7 +56,7 @@ constexpr ConsistencyModel kConsistencyModels[] = {
     {"strong-session-serializable", Level::StrongSessionSerializable},
     {"strict-serializable", Level::StrictSerializable},
     {"strong-serializable", Level::StrictSerializable},
-    {"strong-snapshot-isolation", Level::StrongSessionSnapshotIsolation, Level::StrictSerializable},
+    {"strong-snapshot-isolation", Level::StrongSnapshotIsolation},
     {"monotonic-atomic-view", Level::ReadCommitted, Level::SnapshotIsolation},
     {"monotonic-view", Level::ReadCommitted, Level::SnapshotIsolation},
     {"cursor-stability", Level::ReadCommitted, Level::SnapshotIsolation},
@@ -77,6 +65,22 @@ constexpr ConsistencyModel kConsistencyModels[] = {
     {"parallel-snapshot-isolation", Level::ReadCommitted, Level::SnapshotIsolation},
     {"update-serializable", Level::ReadCommitted, Level::Serializable},
 };
+
+// Returns the level whose verdict is the answer, or the stronger of the two that give it.
+Level asked_for(const CheckRequest& request, const Result& result) {
+  for (const ConsistencyModel& model : kConsistencyModels) {
+    if (model.name != request.property) continue;
+    if (result.judged[index_of(model.stronger)]) return model.stronger;
+    const Level untimed = is_snapshot(model.stronger) ? Level::StrongSessionSnapshotIsolation
+                                                      : Level::StrongSessionSerializable;
+    throw InputError(
+        request.path,
+        Problem{"", "the history has no real-time order, which " + request.property + " requires",
+                "", std::string(level_name(untimed)) + " needs only the session order"});
+  }
+  return result.judged[index_of(Level::StrictSerializable)] ? Level::StrictSerializable
+                                                            : Level::StrongSessionSerializable;
+}
 
 Answer answer_at(const Judgement& judged, Level level) {
   for (const auto& [name, answer] : judged.levels) {

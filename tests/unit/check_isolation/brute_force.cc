@@ -35,10 +35,12 @@ bool execute(const Transactions& h, uint32_t t, Store& store, std::set<uint32_t>
 class BruteForce {
  public:
   BruteForce(const Transactions& h, Level level) : h_(h), phase_(h.size(), 0), begun_(h.size()) {
-    snapshot_ = level == Level::SnapshotIsolation || level == Level::StrongSessionSnapshotIsolation;
+    snapshot_ = level == Level::SnapshotIsolation ||
+                level == Level::StrongSessionSnapshotIsolation ||
+                level == Level::StrongSnapshotIsolation;
     session_ = level != Level::SnapshotIsolation && level != Level::Serializable &&
                level != Level::RepeatableRead;
-    real_time_ = level == Level::StrictSerializable;
+    real_time_ = level == Level::StrictSerializable || level == Level::StrongSnapshotIsolation;
   }
 
   bool search() {

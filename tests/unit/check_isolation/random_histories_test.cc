@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <sstream>
 
 #include "sim/base/rng.h"
@@ -14,9 +15,12 @@
 namespace ordain::check::isolation {
 namespace {
 
-constexpr Level kOrdered[] = {Level::SnapshotIsolation, Level::Serializable,
+constexpr Level kOrdered[] = {Level::SnapshotIsolation,
+                              Level::Serializable,
                               Level::StrongSessionSnapshotIsolation,
-                              Level::StrongSessionSerializable, Level::StrictSerializable};
+                              Level::StrongSessionSerializable,
+                              Level::StrongSnapshotIsolation,
+                              Level::StrictSerializable};
 
 std::string dump(const Transactions& h, const Result& result) {
   std::ostringstream out;
@@ -71,7 +75,7 @@ TEST(RandomHistories, OfRegistersAreJudgedAsByDefinition) {
     violated += compare(small(DataType::Register, seed), seed);
   }
   EXPECT_GT(violated, runs / 2);
-  EXPECT_LT(violated, runs * 9 / 2);
+  EXPECT_LT(violated, runs * 11 / 2);
 }
 
 TEST(RandomHistories, OfListsAreJudgedAsByDefinition) {
@@ -81,7 +85,40 @@ TEST(RandomHistories, OfListsAreJudgedAsByDefinition) {
     violated += compare(small(DataType::ListAppend, seed), seed);
   }
   EXPECT_GT(violated, runs / 2);
-  EXPECT_LT(violated, runs * 9 / 2);
+  EXPECT_LT(violated, runs * 11 / 2);
+}
+
+// The level must often differ from both of its neighbours, which could otherwise stand in for it.
+TEST(RandomHistories, HaveStrongSnapshotIsolationAsByDefinition) {
+  constexpr Level kLevel = Level::StrongSnapshotIsolation;
+  const uint32_t runs = test::sample(2000, 10'000);
+  uint32_t violated = 0, by_real_time = 0, not_strict = 0;
+  for (uint64_t seed = 0; seed < runs; ++seed) {
+    HistoryShape shape =
+        small(seed / 17 % 2 == 0 ? DataType::Register : DataType::ListAppend, seed);
+    shape.keys += 1;
+    shape.stale_in_16 += 5;
+    const Transactions history = random_history(shape, seed);
+    const Result result = check_isolation(history);
+    const bool allowed = allowed_by_brute_force(history, kLevel);
+    ASSERT_EQ(result[kLevel], allowed ? Verdict::Holds : Verdict::Violated)
+        << "seed " << seed << "\n"
+        << dump(history, result);
+    const auto shows = [&](const Finding& found) {
+      return refutes(found.kind, found.order, kLevel);
+    };
+    ASSERT_NE(std::any_of(result.anomalies.begin(), result.anomalies.end(), shows), allowed)
+        << "seed " << seed << "\n"
+        << dump(history, result);
+    violated += allowed ? 0 : 1;
+    by_real_time +=
+        !allowed && result[Level::StrongSessionSnapshotIsolation] == Verdict::Holds ? 1 : 0;
+    not_strict += allowed && result[Level::StrictSerializable] == Verdict::Violated ? 1 : 0;
+  }
+  EXPECT_GT(violated, runs / 5);
+  EXPECT_LT(violated, runs * 4 / 5);
+  EXPECT_GT(by_real_time, runs / 50);
+  EXPECT_GT(not_strict, runs / 200);
 }
 
 TEST(RandomHistories, OfASerialStoreHoldAtEveryLevel) {

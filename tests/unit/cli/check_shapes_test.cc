@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "sim/base/error.h"
+#include "sim/check/verdict/check_isolation.h"
 #include "sim/check/verdict/check_judgement.h"
 #include "tests/support/paths.h"
 #include "tools/files/read_file.h"
@@ -54,6 +55,23 @@ TEST(CheckShapes, EveryRecordedShapeHasTheAnswerOfItsName) {
     const std::string text = read_file(test::source_dir() + "/tests/histories/" + name, 1'000'000);
     const Answered got = answer_to(request_of(name, text));
     EXPECT_EQ(got.answer, name.substr(0, name.find('_'))) << name << "\n" << got.words;
+  }
+}
+
+TEST(CheckShapes, EveryIsolationPropertyGivesBothVerdicts) {
+  const auto history = [](const std::string& list) {
+    return "{:process 0 :type :invoke :f :txn :value [[:append 0 1]]}"
+           "{:process 0 :type :ok :f :txn :value [[:append 0 1]]}"
+           "{:process 1 :type :invoke :f :txn :value [[:r 0 nil]]}"
+           "{:process 1 :type :ok :f :txn :value [[:r 0 " +
+           list + "]]}";
+  };
+  for (const std::string& property : isolation_properties()) {
+    for (const auto& [list, answer] : {std::pair{"[1]", "holds"}, {"[1 1]", "violated"}}) {
+      CheckRequest request = request_of("h.edn", history(list));
+      request.property = property;
+      EXPECT_EQ(answer_to(request).answer, answer) << property;
+    }
   }
 }
 
