@@ -1,16 +1,38 @@
 #include "sim/check/order/session.h"
 
 #include <algorithm>
+#include <list>
 
+#include "sim/base/number_map.h"
 #include "sim/check/order/register_history.h"
+#include "sim/check/order/version_graph.h"
 
 namespace ordain::check::order {
 namespace {
 
-// One write of a key is newer than another, and the operation that says so.
-struct Newer {
-  uint32_t to;
-  uint32_t witness;  // access
+constexpr size_t kMostFindings = 16;
+
+// The versions of one key that a client has written or read, up to a place in its session.
+struct Prefix {
+  uint32_t place;
+  uint32_t node;            // of the graph: no older than any of these versions
+  uint32_t latest;          // the write of the version that was added last
+  uint32_t debtor = kNone;  // the last session that was found to owe this prefix
+};
+
+// What the client that is being followed knows of a key.
+struct Known {
+  uint32_t session = kNone;  // the entry is void for any other one
+  uint32_t node = kNone;     // of the graph: the client must not read anything older
+  uint32_t latest = kNone;   // one of the writes that `node` stands for
+  uint32_t since = 0;        // the place of its last read
+};
+
+// Another session, of which the client has read a write.
+struct Source {
+  uint32_t session;
+  uint32_t seen;       // the place of the latest such write
+  uint32_t learnt_at;  // the place of the read
 };
 
 class Session {
@@ -19,146 +41,163 @@ class Session {
       : history_(history),
         guarantee_(guarantee),
         registers_(register_history(history)),
-        newer_(registers_.accesses.size()) {}
+        graph_(static_cast<uint32_t>(registers_.accesses.size())),
+        known_(registers_.keys) {}
 
   Verdict run() {
     for (const Access& access : registers_.accesses)
-      if (access.reads && access.from == kNone && out_.findings.size() < 16)
-        out_.findings.push_back(
-            {name_of(guarantee_),
-             {access.source},
-             history_.describe(access.source) + " read a value that was never written"});
-    for (const std::vector<uint32_t>& session : registers_.sessions) follow(session);
-    if (out_.findings.empty()) find_circle();
+      if (access.reads && access.from == kNone)
+        found({access.source},
+              history_.describe(access.source) + " read a value that was never written");
+    if (guarantee_ == Guarantee::MonotonicReads || guarantee_ == Guarantee::ReadYourWrites) {
+      for (const std::vector<uint32_t>& session : registers_.sessions) follow_own(session);
+    } else {
+      for (uint32_t a = 0; a < registers_.accesses.size(); ++a) extend_prefix(a);
+      source_of_.assign(registers_.sessions.size(), sources_.end());
+      for (const std::vector<uint32_t>& session : registers_.sessions) follow_others(session);
+    }
+    if (out_.findings.empty()) report(graph_.cycle());
     if (!out_.findings.empty()) out_.holds = Holds::No;
+    out_.steps += graph_.edges();
     return std::move(out_);
   }
 
  private:
   std::string name(uint32_t a) const { return history_.describe(registers_.accesses[a].source); }
 
-  // `read` must have read `older` or something newer.
-  void not_older(uint32_t older, uint32_t read) {
-    ++out_.steps;
-    const uint32_t from = registers_.accesses[read].from;
-    if (from == older || from == kNone) return;
-    if (from != kInitial) return newer_[older].push_back({from, read});
-    if (out_.findings.size() < 16)
-      out_.findings.push_back(
-          {name_of(guarantee_),
-           {registers_.accesses[older].source, registers_.accesses[read].source},
-           name(read) + " read the initial value, which is older than " + name(older)});
+  void found(std::vector<uint32_t> operations, std::string words) {
+    if (out_.findings.size() < kMostFindings)
+      out_.findings.push_back({name_of(guarantee_), std::move(operations), std::move(words)});
   }
 
-  void follow(const std::vector<uint32_t>& session);
+  Known& known_of(const Access& access) {
+    Known& known = known_[access.key];
+    if (known.session != access.session) known = {access.session};
+    return known;
+  }
+
+  void not_older(const Known& known, uint32_t read);
+  void follow_own(const std::vector<uint32_t>& session);
+  void extend_prefix(uint32_t a);
   void follow_others(const std::vector<uint32_t>& session);
-  void owe(uint32_t read, uint32_t other_session, uint32_t seen);
-  void find_circle();
-  void report(const std::vector<uint32_t>& path, uint32_t entry);
+  void owe(const Source& source, const Access& read, Known& known);
+  void learn(const Access& read);
+  void report(const std::vector<VersionGraph::Link>& cycle);
 
   const History& history_;
   const Guarantee guarantee_;
   const RegisterHistory registers_;
-  std::vector<std::vector<Newer>> newer_;  // by access that writes
+  VersionGraph graph_;
+  std::vector<Known> known_;  // by key
+  std::vector<std::vector<Prefix>> prefixes_;
+  NumberMap prefixes_of_;      // from a session and a key
+  std::list<Source> sources_;  // the one that the client has learnt of last is in front
+  std::vector<std::list<Source>::iterator> source_of_;  // by session
   Verdict out_;
 };
 
-// What one client says by its own operations.
-void Session::follow(const std::vector<uint32_t>& session) {
-  const bool reads = guarantee_ == Guarantee::MonotonicReads;
-  const bool writes = guarantee_ == Guarantee::MonotonicWrites;
-  std::vector<uint32_t> last(registers_.keys, kNone);  // by key: the write it knows of
-  for (const uint32_t a : session) {
-    const Access& access = registers_.accesses[a];
-    const uint32_t known = last[access.key];
-    const bool own = guarantee_ == Guarantee::ReadYourWrites;
-    if ((reads || own) && access.reads && known != kNone) not_older(known, a);
-    const bool follows = writes || own || guarantee_ == Guarantee::WritesFollowReads;
-    if (follows && access.writes && known != kNone && known != a) newer_[known].push_back({a, a});
-    const bool by_read = reads || guarantee_ == Guarantee::WritesFollowReads;
-    if (by_read && access.reads && access.from < kInitial) last[access.key] = access.from;
-    if (!by_read && access.writes) last[access.key] = a;
-  }
-  if (!reads && guarantee_ != Guarantee::ReadYourWrites) follow_others(session);
+void Session::not_older(const Known& known, uint32_t read) {
+  const Access& access = registers_.accesses[read];
+  if (known.node == kNone || access.from == kNone) return;
+  if (access.from != kInitial) return graph_.add(known.node, access.from, read);
+  found({registers_.accesses[known.latest].source, access.source},
+        name(read) + " read the initial value, which is older than " + name(known.latest));
 }
 
-// What a client owes to the writes of others that it has read: whoever saw a write has seen what
-// its writer wrote (or read) before it.
+// A client's last version of a key stands for its earlier ones, which the same guarantee makes
+// older.
+void Session::follow_own(const std::vector<uint32_t>& session) {
+  for (const uint32_t a : session) {
+    const Access& access = registers_.accesses[a];
+    Known& known = known_of(access);
+    if (access.reads) not_older(known, a);
+    if (guarantee_ == Guarantee::MonotonicReads) {
+      if (access.reads && access.from < kInitial) known.node = known.latest = access.from;
+    } else if (access.writes) {
+      if (known.node != kNone) graph_.add(known.node, a, a);
+      known.node = known.latest = a;
+    }
+  }
+}
+
+// A write is newer than what its client has written before it, or read before or in it.
+void Session::extend_prefix(uint32_t a) {
+  const Access& access = registers_.accesses[a];
+  uint32_t& index = prefixes_of_.at(uint64_t{access.session} << 32 | access.key);
+  if (index == NumberMap::kNone) {
+    index = static_cast<uint32_t>(prefixes_.size());
+    prefixes_.emplace_back();
+  }
+  std::vector<Prefix>& prefixes = prefixes_[index];
+  const auto last = [&] { return prefixes.empty() ? kNone : prefixes.back().node; };
+  const bool by_read = guarantee_ == Guarantee::WritesFollowReads;
+  if (by_read && access.reads && access.from < kInitial) {
+    prefixes.push_back({access.place, graph_.join(last(), access.from), access.from});
+    const Access& from = registers_.accesses[access.from];
+    if (from.session == access.session && from.place >= access.place)
+      found({access.source, from.source},
+            name(a) + " read a value that its client wrote only later, in " + name(access.from));
+  }
+  if (!access.writes) return;
+  if (last() != kNone) graph_.add(last(), a, a);
+  if (!by_read) prefixes.push_back({access.place, a, a});
+}
+
+// Whoever has read a write has seen what its writer wrote, or read, before it. Of that, a read
+// looks only at the sessions that its client has learnt more of since it last read the key.
 void Session::follow_others(const std::vector<uint32_t>& session) {
-  std::vector<uint32_t> seen(registers_.sessions.size(), 0);  // places below this are known of
   for (const uint32_t a : session) {
     const Access& access = registers_.accesses[a];
     if (!access.reads) continue;
-    for (uint32_t s = 0; s < seen.size(); ++s)
-      if (seen[s] > 0) owe(a, s, seen[s]);
-    if (access.from >= kInitial) continue;
-    const Access& from = registers_.accesses[access.from];
-    seen[from.session] = std::max(seen[from.session], from.place);
-  }
-}
-
-// The read must not be older than what `other_session` wrote (read) of its key in its first `seen`
-// operations. Of several writes the last suffices: the others are older by the same guarantee.
-void Session::owe(uint32_t read, uint32_t other_session, uint32_t seen) {
-  const std::vector<uint32_t>& other = registers_.sessions[other_session];
-  uint32_t before = kNone;
-  for (uint32_t place = seen; place-- > 0;) {
-    ++out_.steps;
-    const Access& access = registers_.accesses[other[place]];
-    if (access.key != registers_.accesses[read].key) continue;
-    if (guarantee_ == Guarantee::MonotonicWrites) {
-      if (access.writes) return not_older(other[place], read);
-    } else if (access.reads && access.from < kInitial && access.from != before) {
-      not_older(access.from, read);
-      before = access.from;
+    Known& known = known_of(access);
+    for (const Source& source : sources_) {
+      if (source.learnt_at < known.since) break;
+      owe(source, access, known);
     }
+    known.since = access.place;
+    not_older(known, a);
+    if (access.from < kInitial) learn(access);
   }
+  for (const Source& source : sources_) source_of_[source.session] = sources_.end();
+  sources_.clear();
 }
 
-void Session::report(const std::vector<uint32_t>& path, uint32_t entry) {
-  Finding finding;
-  finding.name = name_of(guarantee_);
-  finding.words = "no order of the versions agrees with what the clients saw:";
-  const auto begin = std::find(path.begin(), path.end(), entry);
-  for (auto at = begin; at != path.end(); ++at) {
-    const uint32_t next = at + 1 == path.end() ? entry : *(at + 1);
-    const auto edge = std::find_if(newer_[*at].begin(), newer_[*at].end(),
-                                   [&](const Newer& n) { return n.to == next; });
-    finding.operations.push_back(registers_.accesses[*at].source);
-    finding.words += "\n  " + name(next) + " is newer than " + name(*at) + ", as " +
-                     name(edge->witness) + " shows";
-  }
-  out_.findings.push_back(std::move(finding));
+void Session::owe(const Source& source, const Access& read, Known& known) {
+  ++out_.steps;
+  const uint32_t index = prefixes_of_.find(source.session, read.key);
+  if (index == NumberMap::kNone) return;
+  std::vector<Prefix>& prefixes = prefixes_[index];
+  // The read of a cas precedes its write.
+  const uint32_t end = source.seen + (guarantee_ == Guarantee::WritesFollowReads ? 1 : 0);
+  const auto after = std::partition_point(prefixes.begin(), prefixes.end(),
+                                          [&](const Prefix& each) { return each.place < end; });
+  if (after == prefixes.begin() || (after - 1)->debtor == read.session) return;
+  Prefix& owed = *(after - 1);
+  owed.debtor = read.session;
+  known.node = graph_.join(known.node, owed.node);
+  known.latest = owed.latest;
 }
 
-// Depth first, on its own stack.
-void Session::find_circle() {
-  enum : uint8_t { kNew, kOpen, kDone };
-  std::vector<uint8_t> color(newer_.size(), kNew);
-  std::vector<uint32_t> path;
-  std::vector<size_t> next;
-  for (uint32_t root = 0; root < newer_.size(); ++root) {
-    if (color[root] != kNew) continue;
-    path.assign(1, root);
-    next.assign(1, 0);
-    color[root] = kOpen;
-    while (!path.empty()) {
-      const uint32_t at = path.back();
-      if (next.back() == newer_[at].size()) {
-        color[at] = kDone;
-        path.pop_back();
-        next.pop_back();
-        continue;
-      }
-      const uint32_t to = newer_[at][next.back()++].to;
-      ++out_.steps;
-      if (color[to] == kOpen) return report(path, to);
-      if (color[to] == kDone) continue;
-      color[to] = kOpen;
-      path.push_back(to);
-      next.push_back(0);
-    }
+void Session::learn(const Access& read) {
+  const Access& from = registers_.accesses[read.from];
+  auto& source = source_of_[from.session];
+  if (source != sources_.end()) {
+    if (source->seen >= from.place) return;
+    sources_.erase(source);
   }
+  source = sources_.insert(sources_.begin(), {from.session, from.place, read.place});
+}
+
+void Session::report(const std::vector<VersionGraph::Link>& cycle) {
+  if (cycle.empty()) return;
+  std::vector<uint32_t> operations;
+  std::string words = "no order of the versions agrees with what the clients saw:";
+  for (const auto& [older, newer, witness] : cycle) {
+    operations.push_back(registers_.accesses[older].source);
+    words +=
+        "\n  " + name(newer) + " is newer than " + name(older) + ", as " + name(witness) + " shows";
+  }
+  found(std::move(operations), std::move(words));
 }
 
 }  // namespace

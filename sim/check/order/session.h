@@ -9,7 +9,10 @@
 //                        client that reads a later write of hers, then the key of v1: not older
 //   writes follow reads  a client read v1, then wrote v2: likewise
 // The initial value is older than every write. A read of any other value that was never written
-// refutes every guarantee.
+// refutes every guarantee. A cas is a read and then a write.
+//
+// Each read costs at most one step for each client whose writes its own client has read since it
+// last read that key. All else is linear.
 #pragma once
 
 #include "sim/check/history.h"

@@ -126,8 +126,11 @@ Judgement from_order(const check::order::Verdict& verdict, History history, std:
 Judgement judge_sequential(const CheckRequest& request, History history) {
   const check::lin::Options options = lin_options(request, history);
   const auto verdict = check::order::check_sequential(history, options);
-  return from_order(verdict, std::move(history), "sequential",
-                    std::string(check::name_of(options.model)), options.model);
+  Judgement out = from_order(verdict, std::move(history), "sequential",
+                             std::string(check::name_of(options.model)), options.model);
+  if (out.answer == Answer::Unknown)
+    out.anomalies.push_back({"undecided", {}, spent_text(verdict.spent, out.history)});
+  return out;
 }
 
 Judgement judge_causal(const CheckRequest&, History history) {

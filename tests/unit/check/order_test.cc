@@ -112,6 +112,55 @@ TEST(OrderTest, AClientThatReadsItsOverwrittenOrAnUnwrittenValueDoesNotReadItsWr
   EXPECT_EQ(session(history_of({"0 w x 1", "0 r x 7"}), Guarantee::ReadYourWrites), Holds::No);
 }
 
+TEST(OrderTest, AWriteFollowsEveryEarlierReadOfItsClient) {
+  const History history = history_of({"0 w x 1", "1 w x 2", "2 r x 1", "2 r x 2", "2 w x 3",
+                                      "3 r x 3", "3 w y 1", "4 r y 1", "4 r x 1"});
+  EXPECT_EQ(session(history, Guarantee::WritesFollowReads), Holds::No);
+}
+
+// Client i mod 5 writes i to one of three keys, and then another reads the write of two rounds ago.
+History lagging_reads(int writes, const std::vector<std::string>& ending = {}) {
+  std::vector<std::string> lines;
+  for (int i = 1; i <= writes; ++i) {
+    const std::string key(1, static_cast<char>('x' + i % 3));
+    lines.push_back(std::to_string(i % 5) + " w " + key + " " + std::to_string(i));
+    if (i > 6)
+      lines.push_back(std::to_string(5 + i % 4) + " r " + key + " " + std::to_string(i - 6));
+  }
+  lines.insert(lines.end(), ending.begin(), ending.end());
+  return history_of(lines);
+}
+
+TEST(OrderTest, TenTimesTheStaleReadsTakeAboutTenTimesTheSteps) {
+  const std::vector<std::string> regression = {"9 r x 300", "9 r x 3"};
+  for (const Holds expected : {Holds::Yes, Holds::No}) {
+    const auto steps = [&](int writes) {
+      const History history =
+          expected == Holds::Yes ? lagging_reads(writes) : lagging_reads(writes, regression);
+      const order::Verdict verdict = order::check_sequential(history, kv());
+      EXPECT_EQ(verdict.holds, expected);
+      std::vector<uint64_t> out{verdict.steps, order::check_causal(history).steps};
+      for (const Guarantee guarantee : order::kGuarantees)
+        out.push_back(order::check_session(history, guarantee).steps);
+      return out;
+    };
+    const std::vector<uint64_t> few = steps(600), many = steps(6000);
+    for (size_t i = 0; i < few.size(); ++i) EXPECT_LE(many[i], 15 * few[i]) << i;
+  }
+}
+
+TEST(OrderTest, AnExhaustedSearchForASequentialOrderNamesItsLimit) {
+  const History history = history_of({"0 w x 1", "0 w x 2", "1 w x 1", "1 w x 2", "2 r x 1"});
+  EXPECT_EQ(sequential(history), Holds::Yes);
+  for (const lin::Spent spent : {lin::Spent::Steps, lin::Spent::Memory}) {
+    lin::Options options = kv();
+    (spent == lin::Spent::Steps ? options.limits.max_steps : options.limits.max_bytes) = 1;
+    const order::SequentialVerdict verdict = order::check_sequential(history, options);
+    EXPECT_EQ(verdict.holds, Holds::Unknown);
+    EXPECT_EQ(verdict.spent, spent);
+  }
+}
+
 TEST(OrderTest, AValueWrittenTwiceIsRefusedWhereWritesMustBeUnique) {
   EXPECT_THROW(causal(history_of({"0 w x 1", "1 w x 1"})), InputError);
 }

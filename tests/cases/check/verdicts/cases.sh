@@ -209,3 +209,31 @@ case_groups_without_clients() {
   done
   lacks_input run store.json --set /clients/count=0
 }
+
+# Strong snapshot isolation forbids a stale read, and allows write skew.
+case_strong_snapshot_isolation() {
+  exits 0 "$ORDAIN" check stale_transaction.edn --property strong-session-snapshot-isolation
+  exits 1 "$ORDAIN" check stale_transaction.edn --property strong-snapshot-isolation
+  exits 1 "$ORDAIN" check write_skew.edn --property serializable
+  exits 0 "$ORDAIN" check write_skew.edn --property strong-snapshot-isolation
+}
+
+# A level with real-time order refuses a history that has none.
+case_real_time_levels_need_times() {
+  printf 'w(1,1,0,0)\nr(1,1,1,1)\n' >plume.txt
+  for level in strong-snapshot-isolation strong-serializable strict-serializable; do
+    exits 2 "$ORDAIN" check plume.txt --property $level
+    grep -q 'no real-time order' stderr
+  done
+}
+
+# A search for a sequential order that gives up names its limit.
+case_sequential_names_its_limit() {
+  for operation in '0 write 1' '0 write 2' '1 write 1' '1 write 2' '2 read 1'; do
+    read -r process f value <<<"$operation"
+    for type in invoke ok; do echo "{:process $process :type :$type :f :$f :value $value}"; done
+  done >stale.edn
+  exits 0 "$ORDAIN" check stale.edn --property sequential
+  exits 4 "$ORDAIN" check stale.edn --property sequential --max-steps 1
+  grep -q -- --max-steps stdout
+}
