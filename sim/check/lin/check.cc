@@ -21,16 +21,14 @@ void take(ObjectReport& report, const char* algorithm, bool linearizable) {
 // The polynomial special cases; false when none applies. They give no failing operation.
 bool judge_quickly(const History& history, const Object& object, Model model,
                    ObjectReport& report) {
-  std::optional<bool> verdict;
-  if (model == Model::Queue) verdict = check_unique_queue(history, object);
-  if (model == Model::Set) verdict = check_growing_set(history, object);
-  if (verdict) take(report, model == Model::Queue ? "unique queue" : "growing set", *verdict);
-  return verdict.has_value();
+  const auto by = [&](const char* algorithm, std::optional<bool> verdict) {
+    if (verdict) take(report, algorithm, *verdict);
+    return verdict.has_value();
+  };
+  if (model == Model::Queue) return by("unique queue", check_unique_queue(history, object));
+  if (model == Model::Stack) return by("unique stack", check_unique_stack(history, object));
+  return model == Model::Set && by("growing set", check_growing_set(history, object));
 }
-
-// Sorting is the cheaper way only where a search would not be as good as linear: in small windows
-// of small histories it is.
-constexpr size_t kWorthSorting = 400;
 
 void take(ObjectReport& report, const Problem& problem, const SearchResult& result) {
   report.verdict = result.verdict;

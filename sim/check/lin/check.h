@@ -19,6 +19,10 @@ namespace ordain::check::lin {
 // depend on it.
 using Executor = std::function<void(size_t count, const std::function<void(size_t)>& task)>;
 
+// Sorting is the cheaper way only where a search would not be as good as linear: in small windows
+// of small histories it is.
+inline constexpr size_t kWorthSorting = 400;
+
 enum class Method : uint8_t { Automatic, SearchOnly };
 
 struct Options {
@@ -27,7 +31,7 @@ struct Options {
   Limits limits;                 // for each object
   Method method = Method::Automatic;
   Order order = Order::Both;
-  bool sort_always = false;        // use sorting where a search would be as quick: for tests
+  bool sort_always = false;        // use sorting where a search would be as quick
   Executor executor;               // empty: one after another
   bool negative_balances = false;  // whether a bank allows overdrafts
 };

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <queue>
 #include <set>
+#include <tuple>
 
 #include "sim/check/lin/value_ids.h"
 
@@ -16,7 +18,7 @@ struct Interval {
   uint32_t source = kNever;  // index into History::operations; kNever: there is no operation
 };
 
-// An element of a queue: when it was put and taken. Never taken: take.call == kNever.
+// An element of a queue or a stack: when it was put and taken. Never taken: take.call == kNever.
 struct Element {
   Interval put{kNever, kNever};
   Interval take{kNever, kNever};
@@ -25,7 +27,8 @@ struct Element {
 struct QueueOps {
   std::vector<Element> elements;
   std::vector<Interval> empties;
-  bool twice = false;  // an element taken twice
+  std::vector<Interval> indeterminate;  // takes, in order of invocation
+  bool twice = false;                   // an element taken twice
 };
 
 // Gives the elements that are certainly in the queue to the indeterminate dequeues. No other choice
@@ -39,10 +42,10 @@ void assign_indeterminate(std::vector<Element>& elements, const std::vector<Inte
   for (size_t i = 0; i < left.size() && i < dequeues.size(); ++i) left[i]->take = dequeues[i];
 }
 
-// nullopt when an element is put twice, or the result of a completed dequeue is not recorded.
-std::optional<QueueOps> queue_ops(const History& history, const Object& object) {
+// nullopt when an element is put twice, or the result of a completed take is not recorded.
+std::optional<QueueOps> element_ops(const History& history, const Object& object, Verb put,
+                                    Verb take) {
   QueueOps out;
-  std::vector<Interval> indeterminate;  // dequeues, in order of invocation
   ValueIds ids;
   const auto element = [&](const Value& value) -> Element& {
     const uint32_t id = ids.intern(value);
@@ -52,13 +55,13 @@ std::optional<QueueOps> queue_ops(const History& history, const Object& object) 
   for (const uint32_t i : object.operations) {
     const Operation& op = history.operations[i];
     const Verb verb = verb_of(op.f);
-    if (verb == Verb::Enqueue) {
+    if (verb == put) {
       Element& e = element(op.argument);
       if (e.put.call != kNever || op.argument.is_nil()) return std::nullopt;
       e.put = {op.invoke, op.complete, i};
-    } else if (verb == Verb::Dequeue && op.outcome == Outcome::Indeterminate) {
-      indeterminate.push_back({op.invoke, kNever, i});
-    } else if (verb != Verb::Dequeue || op.outcome != Outcome::Ok || op.result_unknown) {
+    } else if (verb == take && op.outcome == Outcome::Indeterminate) {
+      out.indeterminate.push_back({op.invoke, kNever, i});
+    } else if (verb != take || op.outcome != Outcome::Ok || op.result_unknown) {
       return std::nullopt;
     } else if (op.result.is_nil()) {
       out.empties.push_back({op.invoke, op.complete, i});
@@ -68,11 +71,16 @@ std::optional<QueueOps> queue_ops(const History& history, const Object& object) 
       e.take = {op.invoke, op.complete, i};
     }
   }
-  assign_indeterminate(out.elements, indeterminate);
   // An indeterminate enqueue whose element no dequeue returned need not have happened.
   std::erase_if(out.elements,
                 [](const Element& e) { return e.put.ret == kNever && e.take.call == kNever; });
   return out;
+}
+
+std::optional<QueueOps> queue_ops(const History& history, const Object& object) {
+  std::optional<QueueOps> ops = element_ops(history, object, Verb::Enqueue, Verb::Dequeue);
+  if (ops) assign_indeterminate(ops->elements, ops->indeterminate);
+  return ops;
 }
 
 // No a, b: a put before b was begun, and b taken before taking a was begun.
@@ -126,12 +134,15 @@ bool place_empties(QueueOps& ops) {
   return true;
 }
 
-bool is_linearizable(QueueOps& ops) {
+bool takes_what_was_put(const QueueOps& ops) {
   const auto too_early = [](const Element& e) {
     return e.put.call == kNever || e.take.ret < e.put.call;
   };
-  return !ops.twice && std::none_of(ops.elements.begin(), ops.elements.end(), too_early) &&
-         first_in_first_out(ops.elements) && place_empties(ops);
+  return !ops.twice && std::none_of(ops.elements.begin(), ops.elements.end(), too_early);
+}
+
+bool is_linearizable(QueueOps& ops) {
+  return takes_what_was_put(ops) && first_in_first_out(ops.elements) && place_empties(ops);
 }
 
 // Returns the elements in an order in which they can pass through the queue. The next one is always
@@ -192,6 +203,120 @@ std::optional<std::vector<uint32_t>> order_unique_queue(const History& history,
 
 namespace {
 
+// A position, a rank among the operations that take effect there, and one of them.
+using Point = std::tuple<uint32_t, int64_t, uint32_t>;
+
+// Returns the points of the operations, or nullopt if the elements cannot be nested.
+std::optional<std::vector<Point>> nest(QueueOps ops) {
+  if (!takes_what_was_put(ops) || !place_empties(ops)) return std::nullopt;
+  std::vector<Point> points;
+  for (const Interval& empty : ops.empties) points.emplace_back(empty.call, kNever, empty.source);
+  std::vector<Element> all;
+  for (const Element& e : ops.elements) {
+    if (e.put.ret < e.take.call) {
+      all.push_back(e);
+    } else {  // it can come and go at one moment
+      points.emplace_back(std::max(e.put.call, e.take.call), 0, e.put.source);
+      points.emplace_back(std::max(e.put.call, e.take.call), 1, e.take.source);
+    }
+  }
+  std::sort(all.begin(), all.end(),
+            [](const Element& a, const Element& b) { return a.put.ret < b.put.ret; });
+  int64_t rank = 0;
+  for (std::vector ranges{std::pair(all.begin(), all.end())}; !ranges.empty();) {
+    const auto [first, last] = ranges.back();
+    ranges.pop_back();
+    if (first == last) continue;
+    const uint32_t begin = first->put.ret;
+    uint32_t end = first->take.call;
+    auto next = first;
+    for (; next != last && next->put.ret < end; ++next) end = std::max(end, next->take.call);
+    const auto bottom = std::find_if(
+        first, next, [&](const Element& e) { return e.put.call < begin && e.take.ret >= end; });
+    if (bottom == next) return std::nullopt;
+    points.emplace_back(begin, ++rank, bottom->put.source);
+    if (end != kNever) points.emplace_back(end, -rank, bottom->take.source);
+    std::rotate(first, bottom, bottom + 1);
+    ranges.emplace_back(next, last);
+    ranges.emplace_back(first + 1, next);
+  }
+  return points;
+}
+
+// Returns the elements that no completed pop returns, by the position before which each must have
+// left: the response of a pop that finds what certainly lies below it, or nothing.
+std::vector<std::pair<uint32_t, Element*>> unreturned_by_deadline(QueueOps& ops) {
+  std::multimap<uint32_t, Element*> events;
+  for (Element& e : ops.elements)
+    events.emplace(e.take.call == kNever ? e.put.call : e.put.ret, &e);
+  std::map<uint32_t, uint32_t> pops;  // of what lies below: invocations and responses
+  for (const Interval& empty : ops.empties) pops.emplace(empty.call, empty.ret);
+  std::vector<std::pair<uint32_t, Element*>> out;
+  for (const auto& [position, e] : events) {
+    if (e->take.call != kNever) {
+      pops.emplace(e->take.call, e->take.ret);
+      continue;
+    }
+    uint32_t deadline = kNever;
+    for (auto pop = pops.upper_bound(e->put.ret); pop != pops.end() && pop->first < deadline; ++pop)
+      deadline = std::min(deadline, pop->second);
+    out.emplace_back(deadline, e);
+  }
+  std::reverse(out.begin(), out.end());  // of equals, the topmost first
+  std::stable_sort(out.begin(), out.end(),
+                   [](const auto& a, const auto& b) { return a.first < b.first; });
+  return out;
+}
+
+struct StackVerdict {
+  std::optional<bool> linearizable{};
+  std::vector<Point> points{};
+};
+
+StackVerdict judge_stack(const History& history, const Object& object) {
+  std::optional<QueueOps> ops = element_ops(history, object, Verb::Push, Verb::Pop);
+  if (!ops) return {};
+  const std::vector<Interval>& pops = ops->indeterminate;
+  const auto unreturned = unreturned_by_deadline(*ops);
+  for (size_t i = 0; i < unreturned.size(); ++i) {
+    const auto [deadline, element] = unreturned[i];
+    if (i < pops.size()) element->take = pops[i];
+    if (element->take.call > deadline) return {false};
+  }
+  if (std::optional<std::vector<Point>> points = nest(*ops)) return {true, std::move(*points)};
+  if (pops.empty()) return {false};
+  // No choice is better than the earliest pop for every element.
+  for (const auto& [deadline, element] : unreturned) element->take = pops.front();
+  return nest(*ops) ? StackVerdict{} : StackVerdict{false};
+}
+
+}  // namespace
+
+std::optional<bool> check_unique_stack(const History& history, const Object& object) {
+  return judge_stack(history, object).linearizable;
+}
+
+std::optional<std::vector<uint32_t>> order_unique_stack(const History& history,
+                                                        const Object& object) {
+  StackVerdict verdict = judge_stack(history, object);
+  if (verdict.linearizable != true) return std::nullopt;
+  std::sort(verdict.points.begin(), verdict.points.end());
+  std::vector<uint32_t> order;
+  order.reserve(verdict.points.size());
+  for (const auto& [position, rank, operation] : verdict.points) order.push_back(operation);
+  // Indeterminate pops after the last completed one are not needed.
+  const auto is_completed_pop = [&](uint32_t i) {
+    const Operation& op = history.operations[i];
+    return op.outcome == Outcome::Ok && verb_of(op.f) == Verb::Pop;
+  };
+  const auto tail = std::find_if(order.rbegin(), order.rend(), is_completed_pop).base();
+  const auto is_open = [&](uint32_t i) { return history.operations[i].outcome != Outcome::Ok; };
+  order.erase(std::remove_if(tail, order.end(), is_open), order.end());
+  return order;
+}
+
+namespace {
+
 struct SetRead {
   Interval when;
   std::vector<uint32_t> elements;  // sorted
@@ -212,12 +337,12 @@ std::optional<SetOps> set_ops(const History& history, const Object& object) {
     const bool plain = op.result.kind() != Value::Kind::Bool || op.outcome != Outcome::Ok;
     if (verb_of(op.f) != Verb::Add || !plain) return std::nullopt;
     if (ids.intern(op.argument) != out.adds.size()) return std::nullopt;
-    out.adds.push_back({op.invoke, op.complete});
+    out.adds.push_back({op.invoke, op.complete, i});
   }
   for (const uint32_t i : object.operations) {
     const Operation& op = history.operations[i];
     if (verb_of(op.f) != Verb::Read || op.outcome != Outcome::Ok || op.result_unknown) continue;
-    SetRead read{{op.invoke, op.complete}, {}};
+    SetRead read{{op.invoke, op.complete, i}, {}};
     for (const Value& item : op.result.items()) {
       const uint32_t id = ids.find(item, kNever);
       out.unknown_element |= id == kNever;
@@ -270,6 +395,30 @@ std::optional<bool> check_growing_set(const History& history, const Object& obje
   for (uint32_t e = 0; e < ops->adds.size(); ++e)
     if (!present[e] && !fits(ops->adds[e])) return false;
   return true;
+}
+
+// The reads of one set share a stage, which follows that of the adds which they are the first to
+// show. Within a stage, any order that keeps real time will do.
+std::optional<std::vector<uint32_t>> order_growing_set(const History& history,
+                                                       const Object& object) {
+  const std::optional<SetOps> ops = set_ops(history, object);
+  if (!ops || check_growing_set(history, object) != true) return std::nullopt;
+  std::vector<size_t> stage_of_add(ops->adds.size(), kNever);
+  std::vector<std::pair<size_t, uint32_t>> staged;  // a stage and an operation
+  for (const SetRead& read : ops->reads) {
+    const size_t stage = 2 * read.elements.size();
+    staged.emplace_back(stage + 1, read.when.source);
+    for (const uint32_t e : read.elements) stage_of_add[e] = std::min(stage_of_add[e], stage);
+  }
+  for (size_t e = 0; e < ops->adds.size(); ++e) {
+    if (stage_of_add[e] != kNever || ops->adds[e].ret != kNever)
+      staged.emplace_back(stage_of_add[e], ops->adds[e].source);
+  }
+  std::sort(staged.begin(), staged.end());
+  std::vector<uint32_t> order;
+  order.reserve(staged.size());
+  for (const auto& [stage, operation] : staged) order.push_back(operation);
+  return order;
 }
 
 }  // namespace ordain::check::lin

@@ -4,6 +4,7 @@
 #include <map>
 #include <tuple>
 
+#include "sim/check/lin/log_machine.h"
 #include "sim/check/lin/value_ids.h"
 
 namespace ordain::check::lin {
@@ -268,6 +269,10 @@ Problem compile(const History& history, const Object& object, Model model, const
     return register_problem(register_ops(history, object, initial));
   if (model == Model::Kv && is_text_object(history, object))
     return text_problem(history, object, initial);
+  if (model == Model::Log) {
+    if (std::optional<Problem> problem = log_problem(history, object, initial))
+      return std::move(*problem);
+  }
   return spec_problem(history, object, model, make_spec(model, initial, negative_balances));
 }
 

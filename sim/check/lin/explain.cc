@@ -8,17 +8,34 @@
 #include "sim/check/lin/compile.h"
 #include "sim/check/lin/prefix.h"
 #include "sim/check/lin/reasons.h"
+#include "sim/check/lin/register_zones.h"
 
 namespace ordain::check::lin {
 namespace {
+
+// Returns the order that sorting gives, for the objects that have one.
+std::optional<std::vector<uint32_t>> sorted_order(const History& history, const Object& object,
+                                                  Model model) {
+  if (is_plain_register(history, object, model)) {
+    const RegisterOps ops = register_ops(history, object, history.initial);
+    std::optional<ZonesResult> zones = check_zones(ops, Wanted::Linearization);
+    if (!zones || !zones->linearizable) return std::nullopt;
+    for (uint32_t& op : zones->linearization) op = ops.ops[op].source;
+    return std::move(zones->linearization);
+  }
+  if (!history.initial.items().empty()) return std::nullopt;
+  if (model == Model::Set) return order_growing_set(history, object);
+  if (model == Model::Stack) return order_unique_stack(history, object);
+  return model == Model::Queue ? order_unique_queue(history, object) : std::nullopt;
+}
 
 // An order of all operations of a history of one object, by index; empty when the search for one
 // takes too much.
 std::vector<uint32_t> order_of(const History& history, const Options& options) {
   Object object;
   for (uint32_t i = 0; i < history.operations.size(); ++i) object.operations.push_back(i);
-  if (options.model == Model::Queue && history.initial.items().empty()) {
-    if (auto sorted = order_unique_queue(history, object)) return std::move(*sorted);
+  if (options.model == Model::Queue || object.operations.size() > kWorthSorting) {
+    if (auto sorted = sorted_order(history, object, options.model)) return std::move(*sorted);
   }
   std::vector<uint32_t> order;
   const Problem problem =
@@ -39,23 +56,35 @@ void replay(Explanation& out, const History& history, const Spec& spec) {
   }
 }
 
-// Does the same for a queue without copying all its elements at every operation.
-void replay_queue(Explanation& out, const History& history) {
+// Applies an operation to the elements of a queue, a stack, a log or a set.
+void update(std::deque<Value>& elements, const Operation& op) {
+  const Verb verb = verb_of(op.f);
+  if (verb == Verb::Enqueue || verb == Verb::Push || verb == Verb::Append)
+    elements.push_back(op.argument);
+  if (verb == Verb::Dequeue && !elements.empty()) elements.pop_front();
+  if (verb == Verb::Pop && !elements.empty()) elements.pop_back();
+  if (verb != Verb::Add && verb != Verb::Remove) return;
+  const auto place = std::lower_bound(elements.begin(), elements.end(), op.argument);
+  const bool is_present = place != elements.end() && *place == op.argument;
+  if (verb == Verb::Add && !is_present) elements.insert(place, op.argument);
+  if (verb == Verb::Remove && is_present) elements.erase(place);
+}
+
+// Does the same as replay() without copying all the elements at every operation.
+void replay_collection(Explanation& out, const History& history, Model model) {
   constexpr size_t kStatesKept = 1000, kElementsKept = 128;
-  std::deque<Value> queue(out.state.items().begin(), out.state.items().end());
+  std::deque<Value> elements(out.state.items().begin(), out.state.items().end());
+  const auto first = [&](size_t count) {
+    std::vector<Value> some(elements.begin(), elements.begin() + static_cast<ptrdiff_t>(count));
+    return model == Model::Set ? Value::set(std::move(some)) : Value::vector(std::move(some));
+  };
   const Value omitted = Value::symbol("...");
   size_t left = out.placed.size();
   for (Placed& placed : out.placed) {
-    const Operation& op = history.operations[placed.operation];
-    if (verb_of(op.f) == Verb::Enqueue) {
-      queue.push_back(op.argument);
-    } else if (!queue.empty()) {
-      queue.pop_front();
-    }
-    const auto end = queue.begin() + static_cast<ptrdiff_t>(std::min(queue.size(), kElementsKept));
-    placed.state = --left < kStatesKept ? Value::vector({queue.begin(), end}) : omitted;
+    update(elements, history.operations[placed.operation]);
+    placed.state = --left < kStatesKept ? first(std::min(elements.size(), kElementsKept)) : omitted;
   }
-  out.state = Value::vector({queue.begin(), queue.end()});
+  out.state = first(elements.size());
 }
 
 // Linearizes what comes before the failing response.
@@ -67,7 +96,8 @@ void fill(Explanation& out, const Alone& alone, const Spec& spec, const Options&
     out.placed.push_back({i, Value()});
     placed[i] = true;
   }
-  options.model == Model::Queue ? replay_queue(out, before) : replay(out, before, spec);
+  is_collection(options.model) ? replay_collection(out, before, options.model)
+                               : replay(out, before, spec);
   for (Placed& one : out.placed) one.operation = alone.source[one.operation];
   for (uint32_t i = 0; i < before.operations.size(); ++i) {
     const bool open = before.operations[i].complete == Operation::kNever && !placed[i];

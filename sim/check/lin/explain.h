@@ -15,8 +15,9 @@ namespace ordain::check::lin {
 struct Options;  // check.h
 struct Report;
 
-// One operation in a partial linearization, and the object's state after it. Of a queue only the
-// last states are kept, the others being the symbol `...`, and of each only more than a line shows.
+// One operation in a partial linearization, and the object's state after it. Of a collection only
+// the last states are kept, the others being the symbol `...`, and of each only more than a line
+// shows.
 struct Placed {
   uint32_t operation = 0;  // index into History::operations
   Value state;

@@ -51,29 +51,28 @@ uint32_t failing_queue_response(const History& history) {
   return 0;
 }
 
-// The response that no configuration survives; 0 when it takes too much to find it.
-uint32_t failing_response(const History& history, const Options& options) {
+// Returns a response that is no later than the failing one, of an object that was refuted without a
+// search. Its prefixes need none either, so bisecting them is cheap.
+uint32_t failing_response(const History& history, Model model) {
   Object object;
   for (uint32_t i = 0; i < history.operations.size(); ++i) object.operations.push_back(i);
-  if (options.model == Model::Queue && history.initial.items().empty() &&
-      check_unique_queue(history, object).has_value())
-    return failing_queue_response(history);
-  const Problem problem =
-      compile(history, object, options.model, history.initial, options.negative_balances);
-  const SearchResult found = search(problem, modest(options.limits), Order::BreadthFirst);
-  return found.failing_op == kNever ? 0 : problem.ops[found.failing_op].ret;
+  const bool has_monitor = model == Model::Queue && history.initial.items().empty() &&
+                           check_unique_queue(history, object).has_value();
+  return has_monitor ? failing_queue_response(history) : 0;
 }
 
 }  // namespace
 
 uint32_t shortest_failing_prefix(const History& history, const Options& options, uint32_t at) {
-  if (at == kNever) at = failing_response(history, options);
+  Options sorting = options;
+  sorting.sort_always |= at == kNever;
+  if (at == kNever) at = failing_response(history, options.model);
   std::vector<uint32_t> ends;
   for (const Operation& op : history.operations)
     if (op.complete != Operation::kNever && op.complete >= at) ends.push_back(op.complete + 1);
   std::sort(ends.begin(), ends.end());
   const auto fails = [&](uint32_t end) {
-    return verdict_of(history.prefix(end), options) == Verdict::NotLinearizable;
+    return verdict_of(history.prefix(end), sorting) == Verdict::NotLinearizable;
   };
   size_t low = 0, high = 0;  // ends before low do not fail; high will be one that does
   for (size_t step = 1; high + 1 < ends.size() && !fails(ends[high]); step *= 2) {

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -30,6 +31,12 @@ enum class Model : uint8_t {
 std::string_view name_of(Model model);
 const std::vector<std::string>& model_names();
 Model parse_model(std::string_view name);  // throws InputError
+
+// Whether the state is a list or a set of elements.
+inline bool is_collection(std::optional<Model> model) {
+  return model == Model::Set || model == Model::Queue || model == Model::Stack ||
+         model == Model::Log;
+}
 
 // The model that a history's operations speak of; throws InputError when none fits.
 Model guess_model(const History& history);

@@ -10,11 +10,6 @@
 namespace ordain::check::verdict::readings {
 namespace {
 
-bool is_collection(std::optional<check::Model> model) {
-  return model == check::Model::Set || model == check::Model::Queue ||
-         model == check::Model::Stack || model == check::Model::Log;
-}
-
 // Returns the initial states that the first observations suggest, unless the state is given.
 std::vector<check::InitialGuess> initial_guesses(const CheckRequest& request,
                                                  const Judgement& refuted, const History& history,
