@@ -28,7 +28,8 @@ transactions() {
   [ "$with" -le $((without * 3 / 2 + 100)) ]
 }
 
-for input in queue register append recovery rdd patterns sequential; do
+for input in queue register append recovery rdd patterns model workload sequential causal session \
+  isolation; do
   line "$input: ten times the input costs at most 15 times the time and memory" growth $input
 done
 line 'checking strict serializability adds at most half to a run' transactions

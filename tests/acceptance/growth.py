@@ -4,6 +4,8 @@ A round runs both sizes, and the round with the median time ratio counts. A proc
 parent's peak memory, so no run counts as smaller than this script.
 """
 import argparse
+import functools
+import itertools
 import json
 import sys
 import tempfile
@@ -13,6 +15,7 @@ from pathlib import Path
 from typing import Any
 
 import growth_histories as histories
+import growth_stores as stores
 import running
 
 MOST_RATIO = 15.0
@@ -74,6 +77,15 @@ def transaction_cases(name: str, write: str) -> list[Case]:
             case("20 clients, timeouts", "initial", 20, 0.02)]
 
 
+def store_cases() -> Iterator[Case]:
+    """Yields a passing and a failing case for each check and shape."""
+    for check in stores.CHECKS:
+        for shape, fails in itertools.product(check.shapes, (False, True)):
+            yield check_case(f"{check.name}, {shape}, {'fails' if fails else 'holds'}", check.size,
+                             int(fails), functools.partial(stores.history, check, shape, fails),
+                             *check.options)
+
+
 def recovery_case(protocol: str, snapshots: bool) -> Case:
     name = f"recovery: {protocol}, {'snapshots' if snapshots else 'no snapshots'}"
     return run_case(name, 200 if snapshots else 50, lambda seconds: {
@@ -132,8 +144,7 @@ def all_cases() -> list[Case]:
         rdd_case("a join", "a = b.join(a).map(key).map(one).reduce_by_key(sum)"),
         rdd_case("an action", "b.count()"),
         *pattern_cases(),
-        check_case("sequential: a register", 10000, 0, histories.registers,
-                   "--property", "sequential"),
+        *store_cases(),
     ]
 
 
@@ -155,8 +166,9 @@ def holds(case: Case, program: str, part: int, rounds: int, folder: Path) -> boo
     if case.per_event:
         time *= small.events / large.events
     good = time <= (MOST_RATIO_PER_EVENT if case.per_event else MOST_RATIO) and memory <= MOST_RATIO
-    print(f"{case.name:<36} {size:>5} {small.seconds:5.2f} s {large.seconds:5.2f} s  "
-          f"{'event' if case.per_event else 'time':<5} x{time:<4.1f}  memory x{memory:.1f}"
+    print(f"{case.name:<62} {size:>5} {small.seconds:5.2f} s {large.seconds:5.2f} s  "
+          f"{'event' if case.per_event else 'time':<5} x{time:<4.1f}  "
+          f"{large.megabytes:4.0f} MB x{memory:.1f}"
           f"{'' if good else '  TOO MUCH'}", flush=True)
     return good
 

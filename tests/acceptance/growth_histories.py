@@ -5,46 +5,58 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 Event = dict[str, Any]
-# Executes operation number N. Returns its function, its argument and its result.
-Execute = Callable[[int, random.Random], tuple[str, Any, Any]]
+# An operation's function, its argument, its result, and perhaps further fields of its events.
+Operation = tuple[Any, ...]
 
 
-def event(process: int, kind: str, function: str, value: Any) -> Event:
-    return {"process": process, "type": kind, "f": function, "value": value}
+def event(process: int, kind: str, operation: Operation) -> Event:
+    function, argument, result, *fields = operation
+    value = result if kind == "ok" else argument
+    return {"process": process, "type": kind, "f": function, "value": value, **dict(*fields)}
 
 
-def alone(function: str, argument: Any, result: Any) -> Iterator[Event]:
+def alone(*operation: Any) -> Iterator[Event]:
     """Yields an operation of client 0 that overlaps no other one."""
-    yield event(0, "invoke", function, argument)
-    yield event(0, "ok", function, result)
+    yield event(0, "invoke", operation)
+    yield event(0, "ok", operation)
 
 
-def concurrent(count: int, clients: int, lost: float, execute: Execute) -> Iterator[Event]:
-    """Yields overlapping operations. A share `lost` of the responses is indeterminate."""
+def concurrent(count: int, clients: int, lost: float,
+               execute: Callable[[int, random.Random, int], Operation]) -> Iterator[Event]:
+    """Yields overlapping operations, which take effect between their two events.
+
+    `execute` gets an operation's number and its client. A share `lost` of the responses is
+    indeterminate.
+    """
     rng = random.Random(1)
     processes = list(range(clients))
-    pending: dict[int, tuple[str, Any, Any]] = {}
-    started = 0
+    pending: dict[int, list[Operation]] = {}  # the list is empty until the operation takes effect
+    events: deque[tuple[int, str, list[Operation]]] = deque()
+    started = executed = 0
     while started < count or pending:
         client = rng.randrange(clients)
-        if client in pending:
-            function, argument, result = pending.pop(client)
-            if client > 0 and rng.random() < lost:
-                yield event(processes[client], "info", function, argument)
-                processes[client] += clients
-            else:
-                yield event(processes[client], "ok", function, result)
-        elif started < count:
-            started += 1
-            function, argument, _ = pending[client] = execute(started, rng)
-            yield event(processes[client], "invoke", function, argument)
+        if client not in pending:
+            if started < count:
+                started += 1
+                events.append((processes[client], "invoke", pending.setdefault(client, [])))
+        elif not pending[client]:
+            executed += 1
+            pending[client].append(execute(executed, rng, client))
+        elif client > 0 and rng.random() < lost:
+            events.append((processes[client], "info", pending.pop(client)))
+            processes[client] += clients
+        else:
+            events.append((processes[client], "ok", pending.pop(client)))
+        while events and events[0][2]:
+            process, kind, (operation,) = events.popleft()
+            yield event(process, kind, operation)
 
 
 def queue(count: int, overtake: bool) -> Iterator[Event]:
     """Yields a growing queue's history. With `overtake`, its newest element is dequeued last."""
     elements: deque[int] = deque()
 
-    def execute(number: int, rng: random.Random) -> tuple[str, Any, Any]:
+    def execute(number: int, rng: random.Random, _: int) -> Operation:
         if rng.random() < 0.4:
             return "dequeue", None, elements.popleft() if elements else None
         elements.append(number)
@@ -53,20 +65,6 @@ def queue(count: int, overtake: bool) -> Iterator[Event]:
     yield from concurrent(count, 10, 0.01, execute)
     if overtake:
         yield from alone("dequeue", None, elements[-1])
-
-
-def registers(count: int) -> Iterator[Event]:
-    """Yields the reads and writes of one register."""
-    value = 0
-
-    def execute(number: int, rng: random.Random) -> tuple[str, Any, Any]:
-        nonlocal value
-        if number > 1 and rng.random() < 0.5:
-            return "read", None, value
-        value = number
-        return "write", number, number
-
-    return concurrent(count, 5, 0, execute)
 
 
 def transactions(count: int, write: str, stale: str, clients: int = 5,
@@ -82,7 +80,7 @@ def transactions(count: int, write: str, stale: str, clients: int = 5,
         seen = versions.get(key, [])[:writes]
         return ["r", key, seen if write == "append" else seen[-1] if seen else None]
 
-    def execute(number: int, rng: random.Random) -> tuple[str, Any, Any]:
+    def execute(number: int, rng: random.Random, _: int) -> Operation:
         steps = []
         if stale == "often" and number % 100 == 0:
             steps.append(read(max(0, number // 20 - 10), 1))
