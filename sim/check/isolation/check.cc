@@ -49,8 +49,8 @@ Result Checker::run() {
   result_.operations = transactions_.op_count();
   for (size_t i = 0; i < kLevels; ++i) {
     const Level level = static_cast<Level>(i);
-    result_.judged[i] = options_.only.value_or(level) == level &&
-                        (transactions_.has_real_time || order_of(level) != Order::RealTime);
+    result_.judged[i] =
+        !options_.skipped[i] && (transactions_.has_real_time || order_of(level) != Order::RealTime);
   }
   analysis_ = transactions_.type == DataType::ListAppend ? analyse_list_append(transactions_)
                                                          : analyse_register(transactions_);

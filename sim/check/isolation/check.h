@@ -4,8 +4,8 @@
 #pragma once
 
 #include <array>
+#include <bitset>
 #include <cstdint>
-#include <optional>
 #include <vector>
 
 #include "sim/check/isolation/analysis.h"
@@ -19,8 +19,8 @@ struct Options {
   uint64_t order_steps = 2'000'000'000;
   // Leaves out the guesses and the pruning before the search: slow, for tests.
   bool search_only = false;
-  // If set, the orders of writes are searched for this level alone, and no other counts as judged.
-  std::optional<Level> only{};
+  // By index: no order of writes is searched for these levels, and they do not count as judged.
+  std::bitset<kLevels> skipped{};
 };
 
 struct Result {

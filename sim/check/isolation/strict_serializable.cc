@@ -87,7 +87,10 @@ void StrictSerializable::finish(Report& report) {
     add_parts(heard.record.op, transactions);
   }
   try {
-    const Result judged = check_isolation(transactions, kLimits);
+    // Saved failures name the event of the first finding, which this level's finding would replace.
+    Options options = kLimits;
+    options.skipped.set(index_of(Level::StrongSnapshotIsolation));
+    const Result judged = check_isolation(transactions, options);
     const Verdict verdict = judged[Level::StrictSerializable];
     if (verdict == Verdict::Holds) return;
     if (verdict == Verdict::Unknown)

@@ -116,7 +116,8 @@ Verdict order_registers(const History& history, const lin::Options& options) {
   std::sort(operations.begin(), operations.end(),
             [](const Effective& a, const Effective& b) { return a.source < b.source; });
   constexpr isolation::Level kLevel = isolation::Level::StrongSessionSerializable;
-  isolation::Options budget{.order_steps = options.limits.max_steps, .only = kLevel};
+  isolation::Options budget{.order_steps = options.limits.max_steps};
+  budget.skipped.set().reset(index_of(kLevel));
   budget.cycle_steps = std::min(budget.cycle_steps, budget.order_steps);
   const isolation::Result result = check_isolation(as_transactions(history, operations), budget);
   if (result[kLevel] == isolation::Verdict::Violated)
