@@ -7,6 +7,11 @@
 #include "sim/base/value_tree.h"
 
 namespace ordain {
+namespace {
+
+constexpr size_t kDigitsOfDouble = 15;
+
+}  // namespace
 
 void JsonWriter::separate() {
   if (comma_) out_ += ',';
@@ -17,6 +22,7 @@ void JsonWriter::separate() {
 void JsonWriter::leaf(ValueKind kind, std::string_view json) {
   separate();
   out_ += json;
+  has_long_number_ |= json.size() > kDigitsOfDouble;
   if (tree_ != nullptr) tree_->add(kind, out_.size() - json.size(), out_.size());
 }
 
@@ -74,6 +80,7 @@ void JsonWriter::integer(int64_t value) {
 void JsonWriter::number(std::string_view digits) {
   separate();
   out_ += digits;
+  has_long_number_ |= digits.size() > kDigitsOfDouble;
   if (tree_ != nullptr) tree_->parse_from(out_.size() - digits.size());  // it may be any JSON
 }
 

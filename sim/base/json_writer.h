@@ -88,6 +88,8 @@ class JsonWriter {
   void duration(int64_t ns);
   void moment(int64_t ns);
 
+  // Whether a number so far has 16 characters or more. A double holds every shorter integer.
+  bool has_long_number() const { return has_long_number_; }
   JsonUse use() const { return use_; }
   bool is_for_reports() const { return use_ == JsonUse::short_text || use_ == JsonUse::long_text; }
   bool label(const std::string& text);  // writes nothing and returns false if it is empty
@@ -124,6 +126,7 @@ class JsonWriter {
   JsonUse use_;
   bool comma_ = false;
   bool is_at_key_ = false;  // the next value is a member `key`, for which a story has words
+  bool has_long_number_ = false;
   NumberNames numbers_;
   ValueTree* tree_ = nullptr;  // it owns `out_`, and gets each value too
 };

@@ -1,6 +1,7 @@
 #include "tools/cli/run_outputs.h"
 
 #include <algorithm>
+#include <system_error>
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
@@ -141,17 +142,42 @@ RunOutputs::RunOutputs(const Job& job, const RunOutputOptions& options, const Sc
   if (!options.repro.empty()) repro_.emplace("--save-repro", options.repro, scenario.source);
 }
 
+RunOutputs::TracedRun::TracedRun(const RunOutputs& outputs, Names run_names)
+    : names(std::move(run_names)),
+      scratch(outputs.trace_->open_scratch()),
+      draft(scratch.get()),
+      writer(trace_writer(outputs.trace_format_, names, outputs.export_, draft)) {}
+
+void RunOutputs::take(const TraceEvent& event, const Names& names) {
+  if (report_) plots_.take(event, names);
+  if (!wants_trace()) return;
+  if (traced_.empty() || event.number == 0) traced_.emplace_front(*this, names);
+  traced_.front().writer->take(event);
+  ++traced_.front().events;
+}
+
+void RunOutputs::write_trace(const Scenario& scenario, const RunResult& result,
+                             const Names& names) {
+  if (traced_.empty()) traced_.emplace_front(*this, names);
+  const auto is_result = [&](const TracedRun& run) { return run.events == result.events; };
+  const auto found = std::find_if(traced_.begin(), traced_.end(), is_result);
+  TraceWriter& writer = *(found == traced_.end() ? traced_.front() : *found).writer;
+  TextSink sink(into(*trace_));
+  try {
+    writer.finish({scenario.name, result.seed, result.digest.hex(), result.violations}, sink);
+  } catch (const std::system_error& error) {
+    trace_->fail(error.code().value());
+  }
+  traced_.clear();
+  trace_->close();
+}
+
 void RunOutputs::write_data(const Scenario& scenario, const RunResult& result, const Names& names) {
   if (trace_ && !page_.empty()) {
     save_text(*trace_,
               page_of_run(std::move(page_), scenario, result.seed, job_.registry, page_content_));
   } else if (trace_) {
-    TextSink sink(into(*trace_));
-    export_trace(
-        trace_format_,
-        {result.trace, names, scenario.name, result.seed, result.digest.hex(), result.violations},
-        export_, sink);
-    trace_->close();
+    write_trace(scenario, result, names);
   }
   if (history_) write_history(scenario, result, names);
   if (!folder_ || wants_folders()) return;

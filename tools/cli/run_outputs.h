@@ -1,10 +1,11 @@
 // What a run is asked to write besides its story: a trace, a history, a repro, the files that a job
-// makes. Every file is opened before the run and written after it.
+// makes. Every file is opened before the run and written after it; a trace is drafted meanwhile.
 #pragma once
 
 #include <ordain/fuzz.h>
 
 #include <CLI/CLI.hpp>
+#include <list>
 #include <memory>
 #include <optional>
 #include <string>
@@ -50,16 +51,13 @@ class RunOutputs {
   // Opens the files and checks everything that was asked for; throws InputError.
   RunOutputs(const Job& job, const RunOutputOptions& options, const Scenario& scenario);
 
-  bool wants_trace() const { return trace_.has_value() && page_.empty(); }
   bool wants_history() const { return history_.has_value(); }
   bool wants_repro() const { return repro_.has_value(); }
   bool wants_folders() const { return !program_folders_.empty(); }
   void write_folders(const api::ProgramFolders& folders) const;
   // If so, take() must get each event of the run.
-  bool wants_events() const { return report_ != nullptr; }
-  void take(const TraceEvent& event, const Names& names) {
-    if (report_) plots_.take(event, names);
-  }
+  bool wants_events() const { return report_ != nullptr || wants_trace(); }
+  void take(const TraceEvent& event, const Names& names);
 
   // Writes all but the page and the repro.
   void write_data(const Scenario& scenario, const RunResult& result, const Names& names);
@@ -76,6 +74,17 @@ class RunOutputs {
                    const std::optional<ToldWhy>& why);
 
  private:
+  struct TracedRun {
+    TracedRun(const RunOutputs& outputs, Names run_names);
+    Names names;
+    OutputFile::Handle scratch;
+    TraceDraft draft;
+    std::unique_ptr<TraceWriter> writer;
+    uint64_t events = 0;
+  };
+
+  bool wants_trace() const { return trace_.has_value() && trace_format_ != TraceFormat::html; }
+  void write_trace(const Scenario& scenario, const RunResult& result, const Names& names);
   void write_history(const Scenario& scenario, const RunResult& result, const Names& names);
 
   const Job& job_;
@@ -89,6 +98,7 @@ class RunOutputs {
   HistoryFormat history_format_ = HistoryFormat::ndjson;
   bool history_for_jepsen_ = false;
   ExportOptions export_;
+  std::list<TracedRun> traced_;  // the latest first; `replay` may try a run in two ways
   PageContent page_content_ = PageContent::simulator;
   std::string page_;  // the explorer's, if that is the trace's format
 };

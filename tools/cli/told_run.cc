@@ -69,7 +69,6 @@ RunPrinter::RunPrinter(const Job& job, const Scenario& scenario, const ToldRunOp
 
 api::RunOptions RunPrinter::run_options() {
   api::RunOptions out;
-  out.keep_trace = files_.wants_trace();
   out.keep_history = files_.wants_history();
   out.keep_folders = files_.wants_folders();
   out.keep_record = describes_ && is_brief_;

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <cstdlib>
 #include <cstring>
 #include <filesystem>
 #include <random>
@@ -62,9 +63,22 @@ void OutputFile::open(const std::string& path, const char* mode) {
   if (!file_) fail();
 }
 
-void OutputFile::fail() const {
+void OutputFile::fail(int error) const {
   throw InputError(option_,
-                   {"", "\"" + path_ + "\" cannot be written: " + std::strerror(errno), "", ""});
+                   {"", "\"" + path_ + "\" cannot be written: " + std::strerror(error), "", ""});
+}
+
+OutputFile::Handle OutputFile::open_scratch() const {
+  std::error_code none;
+  std::string path =
+      target_.empty() ? (fs::temp_directory_path(none) / "ordain").string() : target_;
+  path += ".XXXXXX";
+  const int descriptor = ::mkostemp(path.data(), O_CLOEXEC);
+  if (descriptor < 0) fail();
+  ::unlink(path.c_str());
+  Handle out(::fdopen(descriptor, "w+b"));
+  if (!out) fail();
+  return out;
 }
 
 void OutputFile::check_write(bool succeeded) {

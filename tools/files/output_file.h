@@ -5,6 +5,7 @@
 // a crash leaves the old contents. Devices, pipes and descriptors are written directly.
 #pragma once
 
+#include <cerrno>
 #include <cstdio>
 #include <memory>
 #include <string>
@@ -30,20 +31,26 @@ class OutputFile {
   const std::string& flush();
   void close();
 
- private:
   struct Close {
     void operator()(std::FILE* file) const { std::fclose(file); }
   };
+  using Handle = std::unique_ptr<std::FILE, Close>;
+  // Returns a file without a name, for writing and reading. It lies on the same disk, because the
+  // temporary folder may be in memory; only that of a device or a pipe lies there.
+  Handle open_scratch() const;
+  // Throws the InputError for a write that has failed with this errno.
+  [[noreturn]] void fail(int error = errno) const;
+
+ private:
   void open(const std::string& path, const char* mode);
   void check_write(bool succeeded);
-  [[noreturn]] void fail() const;
 
   std::string option_;
   std::string path_;
   std::string replaceable_;
   std::string target_;     // the file itself, if the path is a link
   std::string temporary_;  // empty if the file is written directly
-  std::unique_ptr<std::FILE, Close> file_;
+  Handle file_;
   bool reader_left_ = false;
 };
 

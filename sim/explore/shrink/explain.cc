@@ -52,7 +52,10 @@ Explanation explain(const Scenario& scenario, const Violation& violation,
   }
   const Names names(make_cast(spec));
   TextSink sink(out.mermaid);
-  export_mermaid({events, names, scenario.name, scenario.seed, "", {violation}}, {}, sink);
+  const ExportOptions whole;
+  const std::unique_ptr<TraceWriter> diagram = mermaid_writer(names, whole);
+  for (const TraceEvent& event : events) diagram->take(event);
+  diagram->finish({scenario.name, scenario.seed, "", {violation}}, sink);
   return out;
 }
 

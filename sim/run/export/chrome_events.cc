@@ -15,12 +15,13 @@ std::string microseconds_text(int64_t ns) {
 
 }  // namespace
 
+void ChromeEvent::write(std::string& out) const {
+  out.append(R"({"ph":")").append(1, phase).append(R"(","pid":)").append(std::to_string(process));
+  out.append(members).append("}");
+}
+
 void ChromeEvents::raw(std::string_view key, std::string_view json) {
-  std::string& out = out_.text();
-  out += ",\"";
-  out += key;
-  out += "\":";
-  out += json;
+  members_.append(",\"").append(key).append("\":").append(json);
 }
 
 void ChromeEvents::text(std::string_view key, std::string_view value) { raw(key, to_json(value)); }
@@ -29,40 +30,36 @@ void ChromeEvents::number(std::string_view key, uint64_t value) { raw(key, std::
 
 void ChromeEvents::time(std::string_view key, int64_t ns) { raw(key, microseconds_text(ns)); }
 
-void ChromeEvents::begin(std::string_view phase, Track track, std::string_view name) {
-  if (!first_) out_.text() += ",\n";
-  first_ = false;
-  out_.text() += "{\"ph\":\"";
-  out_.text() += phase;
-  out_.text() += '"';
-  number("pid", track.process);
+void ChromeEvents::begin(char phase, Track track, std::string_view name) {
+  event_ = {phase, track.process, {}};
+  members_.clear();
   number("tid", track.thread);
   text("name", name);
 }
 
 void ChromeEvents::end() {
-  out_.text() += '}';
-  out_.next();
+  event_.members = members_;
+  take_(event_);
 }
 
 void ChromeEvents::name_process(uint64_t process, std::string_view name) {
-  begin("M", {process, 0}, "process_name");
+  begin('M', {process, 0}, "process_name");
   raw("args", "{\"name\":" + to_json(name) + "}");
   end();
-  begin("M", {process, 0}, "process_sort_index");
+  begin('M', {process, 0}, "process_sort_index");
   raw("args", "{\"sort_index\":" + std::to_string(process) + "}");
   end();
 }
 
 void ChromeEvents::name_thread(Track track, std::string_view name) {
-  begin("M", track, "thread_name");
+  begin('M', track, "thread_name");
   raw("args", "{\"name\":" + to_json(name) + "}");
   end();
 }
 
 void ChromeEvents::slice(Track track, int64_t ns, int64_t length_ns, std::string_view name,
                          std::string_view category, std::string_view args) {
-  begin("X", track, name);
+  begin('X', track, name);
   text("cat", category);
   time("ts", ns);
   time("dur", length_ns);
@@ -72,7 +69,7 @@ void ChromeEvents::slice(Track track, int64_t ns, int64_t length_ns, std::string
 
 void ChromeEvents::instant(Track track, int64_t ns, std::string_view name,
                            std::string_view category, char scope, std::string_view args) {
-  begin("i", track, name);
+  begin('i', track, name);
   text("cat", category);
   time("ts", ns);
   text("s", std::string_view(&scope, 1));
@@ -81,14 +78,14 @@ void ChromeEvents::instant(Track track, int64_t ns, std::string_view name,
 }
 
 void ChromeEvents::counter(uint64_t process, int64_t ns, std::string_view name, uint64_t value) {
-  begin("C", {process, 0}, name);
+  begin('C', {process, 0}, name);
   time("ts", ns);
   raw("args", "{\"value\":" + std::to_string(value) + "}");
   end();
 }
 
 void ChromeEvents::flow_start(Track track, int64_t ns, uint64_t id, std::string_view name) {
-  begin("s", track, name);
+  begin(ChromeEvent::kFlowStart, track, name);
   text("cat", "msg");
   time("ts", ns);
   number("id", id);
@@ -96,7 +93,7 @@ void ChromeEvents::flow_start(Track track, int64_t ns, uint64_t id, std::string_
 }
 
 void ChromeEvents::flow_end(Track track, int64_t ns, uint64_t id, std::string_view name) {
-  begin("f", track, name);
+  begin('f', track, name);
   text("cat", "msg");
   text("bp", "e");
   time("ts", ns);
@@ -104,7 +101,7 @@ void ChromeEvents::flow_end(Track track, int64_t ns, uint64_t id, std::string_vi
   end();
 }
 
-void ChromeEvents::span(std::string_view phase, Track track, int64_t ns, std::string_view category,
+void ChromeEvents::span(char phase, Track track, int64_t ns, std::string_view category,
                         std::string_view id, std::string_view name, std::string_view args) {
   begin(phase, track, name);
   text("cat", category);
@@ -116,12 +113,12 @@ void ChromeEvents::span(std::string_view phase, Track track, int64_t ns, std::st
 
 void ChromeEvents::span_begin(Track track, int64_t ns, std::string_view category,
                               std::string_view id, std::string_view name, std::string_view args) {
-  span("b", track, ns, category, id, name, args);
+  span('b', track, ns, category, id, name, args);
 }
 
 void ChromeEvents::span_end(Track track, int64_t ns, std::string_view category, std::string_view id,
                             std::string_view name, std::string_view args) {
-  span("e", track, ns, category, id, name, args);
+  span('e', track, ns, category, id, name, args);
 }
 
 }  // namespace ordain

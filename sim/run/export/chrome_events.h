@@ -1,12 +1,11 @@
-// Writes single Chrome trace events: {"ph":"X","pid":1,...}, separated by commas and lines. Knows
-// the format and no simulator.
+// Formats single Chrome trace events: {"ph":"X","pid":1,...}. Knows the format and no simulator.
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
-
-#include "sim/run/export/text_sink.h"
+#include <utility>
 
 namespace ordain {
 
@@ -15,9 +14,21 @@ struct Track {
   uint32_t thread = 1;
 };
 
+// The process stays apart from the text, because its number may be known only later.
+struct ChromeEvent {
+  static constexpr char kFlowStart = 's';
+
+  char phase = 0;
+  uint64_t process = 0;
+  std::string_view members;  // the others, each after a comma
+
+  void write(std::string& out) const;
+};
+
 class ChromeEvents {
  public:
-  explicit ChromeEvents(TextSink& out) : out_(out) {}
+  using Take = std::function<void(const ChromeEvent&)>;
+  explicit ChromeEvents(Take take) : take_(std::move(take)) {}
 
   // `args` is a JSON object, or empty.
   void name_process(uint64_t process, std::string_view name);
@@ -36,17 +47,18 @@ class ChromeEvents {
                 std::string_view name, std::string_view args);
 
  private:
-  void begin(std::string_view phase, Track track, std::string_view name);
+  void begin(char phase, Track track, std::string_view name);
   void time(std::string_view key, int64_t ns);
   void text(std::string_view key, std::string_view value);
   void number(std::string_view key, uint64_t value);
   void raw(std::string_view key, std::string_view json);
   void end();
-  void span(std::string_view phase, Track track, int64_t ns, std::string_view category,
-            std::string_view id, std::string_view name, std::string_view args);
+  void span(char phase, Track track, int64_t ns, std::string_view category, std::string_view id,
+            std::string_view name, std::string_view args);
 
-  TextSink& out_;
-  bool first_ = true;
+  Take take_;
+  ChromeEvent event_;
+  std::string members_;
 };
 
 }  // namespace ordain

@@ -58,8 +58,8 @@ std::string exact_members(std::string_view json) {
 
 }  // namespace
 
-void add_exact_integers(std::string& text, size_t begin) {
-  const std::string members = exact_members(std::string_view(text).substr(begin));
+void add_exact_integers(std::string& text) {
+  const std::string members = exact_members(text);
   if (!members.empty()) text.insert(text.size() - 1, ",\"exact\":{" + members.substr(1) + '}');
 }
 

@@ -70,20 +70,13 @@ HistoryFormat history_format(const std::string& path) {
                            did_you_mean(ending_of(path), {".ndjson", ".edn", ".json"})});
 }
 
-void export_trace(TraceFormat format, const RecordedRun& run, const ExportOptions& options,
-                  TextSink& out) {
-  switch (format) {
-    case TraceFormat::ndjson:
-      return export_ndjson(run, options, out);
-    case TraceFormat::perfetto:
-      return export_perfetto(run, options, out);
-    case TraceFormat::shiviz:
-      return export_shiviz(run, options, out);
-    case TraceFormat::mermaid:
-      return export_mermaid(run, options, out);
-    case TraceFormat::html:
-      SIM_ASSERT(false);
-  }
+std::unique_ptr<TraceWriter> trace_writer(TraceFormat format, const Names& names,
+                                          const ExportOptions& options, TraceDraft& draft) {
+  if (format == TraceFormat::ndjson) return ndjson_writer(names, options, draft);
+  if (format == TraceFormat::perfetto) return perfetto_writer(names, options, draft);
+  if (format == TraceFormat::shiviz) return shiviz_writer(names, options, draft);
+  SIM_ASSERT(format == TraceFormat::mermaid);
+  return mermaid_writer(names, options);
 }
 
 }  // namespace ordain

@@ -22,7 +22,7 @@ TraceFormat trace_format(std::string_view name, const std::string& path);
 HistoryFormat history_format(const std::string& path);
 
 // Requires another format than html.
-void export_trace(TraceFormat format, const RecordedRun& run, const ExportOptions& options,
-                  TextSink& out);
+std::unique_ptr<TraceWriter> trace_writer(TraceFormat format, const Names& names,
+                                          const ExportOptions& options, TraceDraft& draft);
 
 }  // namespace ordain

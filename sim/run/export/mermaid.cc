@@ -1,7 +1,9 @@
 #include "sim/run/export/mermaid.h"
 
 #include <algorithm>
+#include <deque>
 #include <set>
+#include <vector>
 
 #include "sim/base/text.h"
 #include "sim/core/vector_clock.h"
@@ -15,6 +17,8 @@ constexpr size_t kMostBytes = 42'000;
 constexpr size_t kMostBytesWithViolations = 46'000;
 constexpr size_t kNoteBytes = 500;
 constexpr size_t kLabelBytes = 60;
+// So many notes fill a diagram, because each begins with these words.
+constexpr size_t kMostNotes = kMostBytes / std::string_view("  Note over ").size();
 
 bool is_arrow(EventKind kind) { return kind == EventKind::deliver || kind == EventKind::drop; }
 
@@ -39,42 +43,11 @@ std::string label(const std::string& raw) {
 
 class Diagram {
  public:
-  Diagram(const RecordedRun& run, const ExportOptions& options) : run_(run), options_(options) {}
+  Diagram(const Names& names, const ExportOptions& options, uint64_t earlier)
+      : names_(names), options_(options), earlier_(earlier) {}
 
-  void write(std::string& out) {
-    const uint64_t first = begin();
-    const size_t start = out.size();
-    for (const TraceEvent& event : run_.events) {
-      if (event.number >= first && options_.filter.keeps(event)) take(event);
-    }
-    out += "sequenceDiagram\n  autonumber\n";
-    for (const NodeId node : nodes_) out += participant(node);
-    if (earlier_ > 0) out += note_over_all(count(earlier_, "earlier message") + " omitted");
-    out += lines_;
-    if (later_ > 0) out += note_over_all(count(later_, "later message") + " omitted");
-    ViolationMarks marks(run_, options_.filter);
-    while (const Violation* violation = marks.next()) {
-      if (out.size() - start > kMostBytesWithViolations) break;
-      out += note_over_all(format_seconds(violation->time.ns) + " " +
-                           label(violation_mark(*violation)));
-    }
-  }
-
- private:
-  // The number of the event to begin with: a diagram of a failure shows its last messages.
-  uint64_t begin() {
-    if (run_.violations.empty()) return 0;
-    std::vector<uint64_t> arrows;
-    for (const TraceEvent& event : run_.events) {
-      if (is_arrow(event.kind) && options_.filter.keeps(event)) arrows.push_back(event.number);
-    }
-    if (arrows.size() <= options_.most_messages) return 0;
-    earlier_ = arrows.size() - options_.most_messages;
-    return arrows[earlier_];
-  }
-
+  // Requires an arrow or a note.
   void take(const TraceEvent& event) {
-    if (!is_arrow(event.kind) && !is_note(event.kind)) return;
     full_ = full_ || participant_bytes_ + lines_.size() > kMostBytes ||
             (is_arrow(event.kind) && messages_ == options_.most_messages);
     if (full_) {
@@ -84,6 +57,22 @@ class Diagram {
     is_arrow(event.kind) ? arrow(event) : note(event);
   }
 
+  void write(const RecordedRun& run, std::string& out) const {
+    const size_t start = out.size();
+    out += "sequenceDiagram\n  autonumber\n";
+    for (const NodeId node : nodes_) out += participant(node);
+    if (earlier_ > 0) out += note_over_all(count(earlier_, "earlier message") + " omitted");
+    out += lines_;
+    if (later_ > 0) out += note_over_all(count(later_, "later message") + " omitted");
+    ViolationMarks marks(run, options_.filter);
+    while (const Violation* violation = marks.next()) {
+      if (out.size() - start > kMostBytesWithViolations) break;
+      out += note_over_all(format_seconds(violation->time.ns) + " " +
+                           label(violation_mark(*violation)));
+    }
+  }
+
+ private:
   void arrow(const TraceEvent& event) {
     const MessageId id = message_of(event);
     const bool dropped = event.kind == EventKind::drop;
@@ -91,7 +80,7 @@ class Diagram {
     if (dropped) {
       text += " dropped, " + drop_cause_text(event);
     } else {
-      text += " " + payload_text(event, run_.names, kLabelBytes);
+      text += " " + payload_text(event, names_, kLabelBytes);
     }
     lines_ += "  " + alias(id.from) + (dropped ? "--x" : "->>") + alias(id.to) + ": " +
               label(text) + "\n";
@@ -106,7 +95,7 @@ class Diagram {
     if (event.node.valid()) show(event.node);
     const std::string over = event.node.valid() ? alias(event.node) : over_all();
     lines_ += "  Note over " + over + ": " + format_seconds(event.time.ns) + " " +
-              label(event_text(event, run_.names)) + "\n";
+              label(event_text(event, names_)) + "\n";
   }
 
   void show(NodeId node) {
@@ -116,13 +105,13 @@ class Diagram {
   // Mermaid reads "end.n1" as its keyword "end", but "end_n1" as one word.
   // No keyword of Mermaid, such as "end", has a digit or ends with "_". A "-" may begin an arrow.
   std::string alias(NodeId node) const {
-    std::string name = run_.names.node(node);
+    std::string name = names_.node(node);
     std::replace_if(
         name.begin(), name.end(), [](char c) { return c == '.' || c == '-'; }, '_');
     return name.find_first_of("0123456789") == name.npos ? name + '_' : name;
   }
   std::string participant(NodeId node) const {
-    const std::string name = run_.names.node(node);
+    const std::string name = names_.node(node);
     return "  participant " + alias(node) + (alias(node) == name ? "" : " as " + name) + "\n";
   }
 
@@ -133,7 +122,7 @@ class Diagram {
     return nodes_.empty() ? "" : "  Note over " + over_all() + ": " + text + "\n";
   }
 
-  const RecordedRun& run_;
+  const Names& names_;
   const ExportOptions& options_;
   std::set<NodeId> nodes_;
   size_t participant_bytes_ = 0;
@@ -144,11 +133,47 @@ class Diagram {
   bool full_ = false;
 };
 
+// A diagram shows the first messages, but that of a failure shows the last ones.
+class MermaidWriter final : public TraceWriter {
+ public:
+  MermaidWriter(const Names& names, const ExportOptions& options)
+      : names_(names), options_(options), first_(names, options, 0) {}
+
+  void take(const TraceEvent& event) override {
+    if ((!is_arrow(event.kind) && !is_note(event.kind)) || !options_.filter.keeps(event)) return;
+    first_.take(event);
+    if (is_arrow(event.kind)) last_.emplace_back();
+    if (!last_.empty() && last_.back().size() <= kMostNotes) last_.back().push_back(event);
+    if (last_.size() <= options_.most_messages) return;
+    last_.pop_front();
+    ++earlier_;
+  }
+
+  void finish(const RecordedRun& run, TextSink& out) override {
+    if (run.violations.empty() || earlier_ == 0) {
+      first_.write(run, out.text());
+    } else {
+      Diagram diagram(names_, options_, earlier_);
+      for (const std::vector<TraceEvent>& events : last_) {
+        for (const TraceEvent& event : events) diagram.take(event);
+      }
+      diagram.write(run, out.text());
+    }
+    out.flush();
+  }
+
+ private:
+  const Names& names_;
+  const ExportOptions& options_;
+  Diagram first_;
+  std::deque<std::vector<TraceEvent>> last_;  // each of the last arrows, and the notes after it
+  uint64_t earlier_ = 0;                      // arrows before them
+};
+
 }  // namespace
 
-void export_mermaid(const RecordedRun& run, const ExportOptions& options, TextSink& out) {
-  Diagram(run, options).write(out.text());
-  out.flush();
+std::unique_ptr<TraceWriter> mermaid_writer(const Names& names, const ExportOptions& options) {
+  return std::make_unique<MermaidWriter>(names, options);
 }
 
 }  // namespace ordain

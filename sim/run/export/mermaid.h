@@ -4,10 +4,9 @@
 #pragma once
 
 #include "sim/run/export/recorded_run.h"
-#include "sim/run/export/text_sink.h"
 
 namespace ordain {
 
-void export_mermaid(const RecordedRun& run, const ExportOptions& options, TextSink& out);
+std::unique_ptr<TraceWriter> mermaid_writer(const Names& names, const ExportOptions& options);
 
 }  // namespace ordain

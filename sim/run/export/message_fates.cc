@@ -49,10 +49,4 @@ void MessageFates::take(const TraceEvent& event) {
   lost_[send] = !arrives;
 }
 
-MessageFates match_messages(const std::vector<TraceEvent>& events) {
-  MessageFates out;
-  for (const TraceEvent& event : events) out.take(event);
-  return out;
-}
-
 }  // namespace ordain

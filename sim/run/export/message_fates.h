@@ -22,6 +22,7 @@ class MessageFates {
   // drop, else kNone (still on its way). Of a deliver, drop, duplicate or corrupt: its send, or
   // kNone where it was sent before the trace began. Of all others kNone.
   const std::vector<uint32_t>& other_ends() const { return other_ends_; }
+  bool is_delivered(uint32_t send) const { return other_ends_[send] != kNone && !lost_[send]; }
 
  private:
   // The messages of a link are numbered one by one. A node's own to itself all have the number 0
@@ -40,7 +41,5 @@ class MessageFates {
   std::vector<uint32_t> other_ends_;
   std::vector<bool> lost_;  // whether a send's end is a drop
 };
-
-MessageFates match_messages(const std::vector<TraceEvent>& events);
 
 }  // namespace ordain

@@ -31,31 +31,51 @@ void write_mark(const Violation& violation, const Names& names, TextSink& out) {
   out.text() += '\n';
 }
 
+class NdjsonWriter final : public TraceWriter {
+ public:
+  NdjsonWriter(const Names& names, const ExportOptions& options, TraceDraft& draft)
+      : names_(names), options_(options), draft_(draft) {}
+
+  void take(const TraceEvent& event) override {
+    const VectorClock* clock = options_.clocks ? &clocks_.next(event) : nullptr;
+    if (!options_.filter.keeps(event)) return;
+    const GroupNames inside = names_.inside(event.channel);
+    line_.clear();
+    JsonWriter writer(line_, &inside);
+    writer.begin_object();
+    write_event_members(event, names_, writer);
+    if (clock != nullptr && !clock->entries().empty()) write_clock(*clock, names_, writer);
+    writer.end_object();
+    if (writer.has_long_number()) add_exact_integers(line_);
+    line_ += '\n';
+    draft_.add({event.number}, line_);
+  }
+
+  void finish(const RecordedRun& run, TextSink& out) override {
+    ViolationMarks marks(run, options_.filter);
+    draft_.for_each([&](const TraceDraft::Label& label, std::string_view line) {
+      while (const Violation* violation = label.event > 0 ? marks.next(label.event - 1) : nullptr)
+        write_mark(*violation, names_, out);
+      out.text() += line;
+      out.next();
+    });
+    while (const Violation* violation = marks.next()) write_mark(*violation, names_, out);
+    out.flush();
+  }
+
+ private:
+  const Names& names_;
+  const ExportOptions& options_;
+  TraceDraft& draft_;
+  CausalClocks clocks_;
+  std::string line_;
+};
+
 }  // namespace
 
-void export_ndjson(const RecordedRun& run, const ExportOptions& options, TextSink& out) {
-  CausalClocks clocks;
-  ViolationMarks marks(run, options.filter);
-  for (const TraceEvent& event : run.events) {
-    const VectorClock* clock = options.clocks ? &clocks.next(event) : nullptr;
-    if (options.filter.keeps(event)) {
-      const GroupNames inside = run.names.inside(event.channel);
-      const size_t begin = out.text().size();
-      JsonWriter writer(out.text(), &inside);
-      writer.begin_object();
-      write_event_members(event, run.names, writer);
-      if (clock != nullptr && !clock->entries().empty()) write_clock(*clock, run.names, writer);
-      writer.end_object();
-      add_exact_integers(out.text(), begin);
-      out.text() += '\n';
-      out.next();
-    }
-    while (const Violation* violation = marks.next(event.number)) {
-      write_mark(*violation, run.names, out);
-    }
-  }
-  while (const Violation* violation = marks.next()) write_mark(*violation, run.names, out);
-  out.flush();
+std::unique_ptr<TraceWriter> ndjson_writer(const Names& names, const ExportOptions& options,
+                                           TraceDraft& draft) {
+  return std::make_unique<NdjsonWriter>(names, options, draft);
 }
 
 }  // namespace ordain

@@ -4,10 +4,10 @@
 #pragma once
 
 #include "sim/run/export/recorded_run.h"
-#include "sim/run/export/text_sink.h"
 
 namespace ordain {
 
-void export_ndjson(const RecordedRun& run, const ExportOptions& options, TextSink& out);
+std::unique_ptr<TraceWriter> ndjson_writer(const Names& names, const ExportOptions& options,
+                                           TraceDraft& draft);
 
 }  // namespace ordain

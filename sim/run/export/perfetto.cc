@@ -1,8 +1,10 @@
 #include "sim/run/export/perfetto.h"
 
 #include <algorithm>
+#include <deque>
 #include <map>
 #include <set>
+#include <utility>
 
 #include "sim/core/vector_clock.h"
 #include "sim/run/engine_version.h"
@@ -16,6 +18,7 @@ namespace {
 
 constexpr int64_t kSliceNs = 1000;
 constexpr std::string_view kCutPrefix = "cut-";
+constexpr uint32_t kNetworkInDraft = 0;  // no node has this process
 enum Thread : uint32_t { kHandlers = 1, kOperations = 2, kTimers = 3 };
 
 struct NodeTrack {
@@ -30,37 +33,30 @@ struct OpenSpan {
   std::string name;
 };
 
-class Perfetto {
+class Perfetto final : public TraceWriter {
  public:
-  Perfetto(const RecordedRun& run, const ExportOptions& options, TextSink& out)
-      : run_(run), filter_(options.filter), chrome_(out), fates_(match_messages(run.events)) {
-    drawn_at_.assign(run.events.size(), 0);
-  }
+  Perfetto(const Names& names, const ExportOptions& options, TraceDraft& draft)
+      : names_(names),
+        filter_(options.filter),
+        draft_(draft),
+        chrome_([this](const ChromeEvent& event) {
+          draft_.add(
+              {place(), static_cast<uint32_t>(event.process), static_cast<uint32_t>(event.phase)},
+              event.members);
+        }) {}
 
-  void write() {
-    name_tracks();
-    int64_t now = 0;
-    for (uint32_t i = 0; i < run_.events.size() && run_.events[i].number <= filter_.last; ++i) {
-      const TraceEvent& event = run_.events[i];
-      now = event.time.ns;
-      count_in_flight(event);
-      const bool ended = end_spans(event);
-      if (!filter_.keeps(event)) continue;
-      event.kind == EventKind::operation ? operation(event, ended) : take(i);
-    }
-    while (!open_.empty()) end_span(open_.begin()->first, now, R"({"unfinished":true})");
-    ViolationMarks marks(run_, filter_);
-    while (const Violation* violation = marks.next()) mark(*violation);
-  }
+  void take(const TraceEvent& event) override;
+  void finish(const RecordedRun& run, TextSink& out) override;
 
  private:
   Track track(NodeId node, uint32_t thread = kHandlers) const { return {node.value + 1u, thread}; }
-  Track network() const { return {network_process_, kHandlers}; }
+  Track network() const { return {kNetworkInDraft, kHandlers}; }
+  uint32_t place() const { return static_cast<uint32_t>(drawn_at_.size() - 1); }  // of this event
 
-  void name_tracks();
-  void take(uint32_t i);
-  void handler(uint32_t i, const std::string& name);
-  void send(uint32_t i);
+  uint64_t name_tracks(ChromeEvents& out) const;
+  void draw(const TraceEvent& event);
+  void handler(const TraceEvent& event, const std::string& name);
+  void send(const TraceEvent& event);
   void inside(const TraceEvent& event);
   void operation(const TraceEvent& event, bool ended_span);
   void interruption(const TraceEvent& event);
@@ -75,41 +71,77 @@ class Perfetto {
   void mark(const Violation& violation);
   std::string args(const TraceEvent& event) const;
 
-  const RecordedRun& run_;
+  const Names& names_;
   const TraceFilter& filter_;
+  TraceDraft& draft_;
   ChromeEvents chrome_;
   MessageFates fates_;
-  std::vector<int64_t> drawn_at_;  // of each send drawn: the place of its flow's start
+  std::deque<int64_t> drawn_at_;  // of each send drawn: the place of its flow's start
+  std::set<NodeId> present_;
   std::map<NodeId, NodeTrack> nodes_;
   std::map<std::string, OpenSpan> open_;  // by id
   std::map<std::pair<NodeId, std::string>, uint64_t> counters_;
-  uint64_t network_process_ = 0;
+  int64_t now_ = 0;
   uint64_t in_flight_ = 0;
   uint64_t shown_in_flight_ = 0;
   int64_t in_flight_time_ = 0;
 };
 
-void Perfetto::name_tracks() {
-  std::set<NodeId> present;
-  for (const TraceEvent& event : run_.events) {
-    if (event.node.valid()) present.insert(event.node);
-    if (event.peer.valid()) present.insert(event.peer);
+void Perfetto::take(const TraceEvent& event) {
+  fates_.take(event);
+  drawn_at_.push_back(0);
+  if (event.node.valid()) present_.insert(event.node);
+  if (event.peer.valid()) present_.insert(event.peer);
+  if (event.number > filter_.last) return;
+  now_ = event.time.ns;
+  count_in_flight(event);
+  const bool ended = end_spans(event);
+  if (!filter_.keeps(event)) return;
+  event.kind == EventKind::operation ? operation(event, ended) : draw(event);
+}
+
+void Perfetto::finish(const RecordedRun& run, TextSink& out) {
+  while (!open_.empty()) end_span(open_.begin()->first, now_, R"({"unfinished":true})");
+  ViolationMarks marks(run, filter_);
+  while (const Violation* violation = marks.next()) mark(*violation);
+
+  out.text() += "{\"displayTimeUnit\":\"ns\",\"otherData\":{\"scenario\":" + to_json(run.scenario) +
+                ",\"seed\":\"" + std::to_string(run.seed) + "\",\"digest\":\"" + run.digest +
+                "\",\"engine\":\"" + std::string(kEngineVersion) + "\"},\n\"traceEvents\":[";
+  std::string_view separator = "\n";
+  const auto write = [&](const ChromeEvent& event) {
+    out.text() += std::exchange(separator, ",\n");
+    event.write(out.text());
+    out.next();
+  };
+  ChromeEvents names(write);
+  const uint64_t network_process = name_tracks(names);
+  draft_.for_each([&](const TraceDraft::Label& label, std::string_view members) {
+    const auto phase = static_cast<char>(label.kind);
+    if (phase == ChromeEvent::kFlowStart &&
+        !fates_.is_delivered(static_cast<uint32_t>(label.event)))
+      return;
+    write({phase, label.owner == kNetworkInDraft ? network_process : label.owner, members});
+  });
+  out.text() += "\n]}\n";
+  out.flush();
+}
+
+// Returns the network's process, which follows those of the nodes.
+uint64_t Perfetto::name_tracks(ChromeEvents& out) const {
+  for (const NodeId node : present_) {
+    out.name_process(node.value + 1u, names_.node(node));
+    out.name_thread(track(node, kHandlers), "handlers");
+    if (!names_.groups().is_server(node)) out.name_thread(track(node, kOperations), "operations");
+    out.name_thread(track(node, kTimers), "timers");
   }
-  for (const NodeId node : present) {
-    network_process_ = node.value + 2u;
-    chrome_.name_process(node.value + 1u, run_.names.node(node));
-    chrome_.name_thread(track(node, kHandlers), "handlers");
-    if (!run_.names.groups().is_server(node)) {
-      chrome_.name_thread(track(node, kOperations), "operations");
-    }
-    chrome_.name_thread(track(node, kTimers), "timers");
-  }
-  network_process_ = std::max<uint64_t>(network_process_, 1);
-  chrome_.name_process(network_process_, "network");
+  const uint64_t network_process = present_.empty() ? 1 : present_.rbegin()->value + 2u;
+  out.name_process(network_process, "network");
+  return network_process;
 }
 
 std::string Perfetto::args(const TraceEvent& event) const {
-  const GroupNames names = run_.names.inside(event.channel);
+  const GroupNames names = names_.inside(event.channel);
   std::string text;
   JsonWriter out(text, &names);
   out.begin_object();
@@ -118,26 +150,25 @@ std::string Perfetto::args(const TraceEvent& event) const {
   if (event.payload) out.field("payload", event.payload);
   if (event.fact.type != nullptr) out.field("fields", event.fact);
   out.end_object();
-  add_exact_integers(text, 0);
+  if (out.has_long_number()) add_exact_integers(text);
   return text;
 }
 
-void Perfetto::take(uint32_t i) {
-  const TraceEvent& event = run_.events[i];
+void Perfetto::draw(const TraceEvent& event) {
   if (!is_node_event(event.kind) || !event.node.valid()) return network_event(event);
   switch (event.kind) {
     case EventKind::start:
     case EventKind::resume:
     case EventKind::durable:
-      return handler(i, event_text(event, run_.names));
+      return handler(event, event_text(event, names_));
     case EventKind::deliver:
-      return handler(i, "deliver " + std::string(event.payload.name()));
+      return handler(event, "deliver " + std::string(event.payload.name()));
     case EventKind::timer:
-      handler(i, event_text(event, run_.names));
+      handler(event, event_text(event, names_));
       return chrome_.instant(track(event.node, kTimers), nodes_[event.node].slice,
-                             event_text(event, run_.names), "timer", 't', args(event));
+                             event_text(event, names_), "timer", 't', args(event));
     case EventKind::send:
-      return send(i);
+      return send(event);
     case EventKind::crash:
     case EventKind::pause:
       return interruption(event);
@@ -146,31 +177,27 @@ void Perfetto::take(uint32_t i) {
   }
 }
 
-void Perfetto::handler(uint32_t i, const std::string& name) {
-  const TraceEvent& event = run_.events[i];
+void Perfetto::handler(const TraceEvent& event, const std::string& name) {
   NodeTrack& node = nodes_[event.node];
   const bool arrives = event.kind == EventKind::deliver;
-  const uint32_t send = arrives ? fates_.other_ends()[i] : MessageFates::kNone;
+  const uint32_t send = arrives ? fates_.other_ends().back() : MessageFates::kNone;
   const bool flows = send != MessageFates::kNone && drawn_at_[send] != 0;
   node.slice = std::max(event.time.ns, node.next);
   if (flows) node.slice = std::max(node.slice, drawn_at_[send]);
   node.next = node.slice + kSliceNs;
   chrome_.slice(track(event.node), node.slice, kSliceNs, name, enum_name(event.kind), args(event));
   if (!flows) return;
-  chrome_.flow_end(track(event.node), node.slice + kSliceNs / 2, run_.events[send].number,
+  chrome_.flow_end(track(event.node), node.slice + kSliceNs / 2, event.number - (place() - send),
                    event.payload.name());
 }
 
 // Inside the slice of the handler that recorded it; a send of its own needs one of its own.
-void Perfetto::send(uint32_t i) {
-  const TraceEvent& event = run_.events[i];
+void Perfetto::send(const TraceEvent& event) {
   if (nodes_[event.node].next <= event.time.ns) {
-    handler(i, "send " + std::string(event.payload.name()));
+    handler(event, "send " + std::string(event.payload.name()));
   }
-  const uint32_t end = fates_.other_ends()[i];
-  if (end == MessageFates::kNone || run_.events[end].kind != EventKind::deliver) return;
-  drawn_at_[i] = nodes_[event.node].slice + kSliceNs / 2;
-  chrome_.flow_start(track(event.node), drawn_at_[i], event.number, event.payload.name());
+  drawn_at_.back() = nodes_[event.node].slice + kSliceNs / 2;
+  chrome_.flow_start(track(event.node), drawn_at_.back(), event.number, event.payload.name());
 }
 
 void Perfetto::inside(const TraceEvent& event) {
@@ -178,7 +205,7 @@ void Perfetto::inside(const TraceEvent& event) {
   const bool running = node.next > event.time.ns;
   const int64_t at = running ? node.slice + kSliceNs / 2 : event.time.ns;
   const std::string name = event.kind == EventKind::fact ? std::string(event.fact.type->name)
-                                                         : event_text(event, run_.names);
+                                                         : event_text(event, names_);
   chrome_.instant(track(event.node), at, name, enum_name(event.kind), 't', args(event));
   if (event.kind != EventKind::fact || !event.fact.type->counts) return;
   const std::string counter = name + "." + std::string(event.fact.type->field_names[0]);
@@ -189,12 +216,12 @@ void Perfetto::inside(const TraceEvent& event) {
 }
 
 std::string Perfetto::operation_id(const TraceEvent& event) const {
-  return run_.names.node(event.node) + "-" + std::to_string(event.op.number);
+  return names_.node(event.node) + "-" + std::to_string(event.op.number);
 }
 
 std::string Perfetto::operation_args(const TraceEvent& event) const {
   // In Perfetto the arguments of a span's end replace those of its beginning with the same key.
-  const std::string text = to_json(event_text(event, run_.names));
+  const std::string text = to_json(event_text(event, names_));
   const bool invoke = event.op.phase == OpPhase::invoke;
   return "{\"event\":" + std::to_string(event.number) + ",\"operation\":" + text +
          (invoke ? ",\"invocation\":" + text : "") + "}";
@@ -212,7 +239,7 @@ void Perfetto::operation(const TraceEvent& event, bool ended_span) {
 }
 
 std::string Perfetto::interruption_id(NodeId node) {
-  return run_.names.node(node) + "-fault-" + std::to_string(nodes_[node].interruptions);
+  return names_.node(node) + "-fault-" + std::to_string(nodes_[node].interruptions);
 }
 
 void Perfetto::interruption(const TraceEvent& event) {
@@ -223,7 +250,7 @@ void Perfetto::interruption(const TraceEvent& event) {
 }
 
 void Perfetto::network_event(const TraceEvent& event) {
-  const std::string text = event_text(event, run_.names);
+  const std::string text = event_text(event, names_);
   if (event.kind == EventKind::partition) {
     const std::string id = std::string(kCutPrefix) + std::to_string(event.a);
     return begin_span(id, {network(), "fault", text}, event.time.ns, args(event));
@@ -288,7 +315,7 @@ void Perfetto::mark(const Violation& violation) {
 void Perfetto::count_in_flight(const TraceEvent& event) {
   if (event.time.ns != in_flight_time_ && in_flight_ != shown_in_flight_) {
     shown_in_flight_ = in_flight_;
-    chrome_.counter(network_process_, in_flight_time_, "in flight", in_flight_);
+    chrome_.counter(kNetworkInDraft, in_flight_time_, "in flight", in_flight_);
   }
   in_flight_time_ = event.time.ns;
   const bool leaves = event.kind == EventKind::deliver || event.kind == EventKind::drop;
@@ -298,13 +325,9 @@ void Perfetto::count_in_flight(const TraceEvent& event) {
 
 }  // namespace
 
-void export_perfetto(const RecordedRun& run, const ExportOptions& options, TextSink& out) {
-  out.text() += "{\"displayTimeUnit\":\"ns\",\"otherData\":{\"scenario\":" + to_json(run.scenario) +
-                ",\"seed\":\"" + std::to_string(run.seed) + "\",\"digest\":\"" + run.digest +
-                "\",\"engine\":\"" + std::string(kEngineVersion) + "\"},\n\"traceEvents\":[\n";
-  Perfetto(run, options, out).write();
-  out.text() += "\n]}\n";
-  out.flush();
+std::unique_ptr<TraceWriter> perfetto_writer(const Names& names, const ExportOptions& options,
+                                             TraceDraft& draft) {
+  return std::make_unique<Perfetto>(names, options, draft);
 }
 
 }  // namespace ordain

@@ -12,10 +12,10 @@
 #pragma once
 
 #include "sim/run/export/recorded_run.h"
-#include "sim/run/export/text_sink.h"
 
 namespace ordain {
 
-void export_perfetto(const RecordedRun& run, const ExportOptions& options, TextSink& out);
+std::unique_ptr<TraceWriter> perfetto_writer(const Names& names, const ExportOptions& options,
+                                             TraceDraft& draft);
 
 }  // namespace ordain

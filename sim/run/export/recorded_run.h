@@ -1,22 +1,23 @@
-// What every exporter is given: a recorded trace with the names of its nodes, and which part of it
-// is wanted.
+// What every exporter of traces is given: the events of a run one by one, how the run ended, and
+// which part of it is wanted.
 #pragma once
 
 #include <cstdint>
 #include <limits>
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "sim/check/property.h"
 #include "sim/core/trace.h"
 #include "sim/run/export/names.h"
+#include "sim/run/export/text_sink.h"
+#include "sim/run/export/trace_draft.h"
 
 namespace ordain {
 
-// Borrowed for the duration of an export.
+// What is known when the run has ended.
 struct RecordedRun {
-  const std::vector<TraceEvent>& events;
-  const Names& names;
   std::string scenario;
   uint64_t seed = 0;
   std::string digest;
@@ -38,6 +39,16 @@ struct ExportOptions {
   TraceFilter filter;
   bool clocks = false;           // NDJSON: with vector clocks
   uint32_t most_messages = 150;  // Mermaid: its renderers refuse long diagrams
+};
+
+// Writes one trace without keeping its events. The names, the options and the draft that it is made
+// from must outlive it.
+class TraceWriter {
+ public:
+  virtual ~TraceWriter() = default;
+  virtual void take(const TraceEvent& event) = 0;  // each event of the run, in order
+  // Writes the whole text. Throws as TraceDraft::for_each() and `out` do.
+  virtual void finish(const RecordedRun& run, TextSink& out) = 0;
 };
 
 // Hands out a run's violations, each behind the event that brought it about. A goal that was missed

@@ -10,64 +10,89 @@
 namespace ordain {
 namespace {
 
-// Drops are no event of a host, so a send says itself that its message never arrived.
-std::string fate_text(const RecordedRun& run, const MessageFates& fates, uint32_t send) {
-  const uint32_t end = fates.other_ends()[send];
-  if (end == MessageFates::kNone) return " (still in flight)";
-  const TraceEvent& event = run.events[end];
-  if (event.kind != EventKind::drop) return "";
-  return " (dropped: " + drop_cause_text(event) + ")";
-}
+// An event's piece of the draft has its two lines, and its label has its node and its kind.
+class ShivizWriter final : public TraceWriter {
+ public:
+  ShivizWriter(const Names& names, const ExportOptions& options, TraceDraft& draft)
+      : names_(names), filter_(options.filter), draft_(draft) {}
 
-// The violations by the event that shows each: ShiViz knows only events of hosts, so that is the
-// last one until then, of the violation's node if it has one.
-std::map<uint32_t, std::string> marks_of(const RecordedRun& run, const TraceFilter& filter) {
-  std::map<uint32_t, std::string> out;
-  for (const Violation& violation : run.violations) {
-    std::optional<uint32_t> found;
-    for (uint32_t i = 0; i < run.events.size() && run.events[i].number <= violation.event; ++i) {
-      const TraceEvent& event = run.events[i];
-      const bool there = violation.node.valid() ? event.node == violation.node : event.node.valid();
-      if (there && is_node_event(event.kind) && filter.keeps(event)) found = i;
+  void take(const TraceEvent& event) override {
+    if (fates_.other_ends().empty()) first_event_ = event.number;
+    if (event.kind == EventKind::drop)
+      drop_causes_[place_of(event.number)] = drop_cause_text(event);
+    fates_.take(event);
+    const bool wanted = is_node_event(event.kind) && event.node.valid() && filter_.keeps(event);
+    const VectorClock& clock =
+        clocks_.next(event, wanted ? CausalClocks::Count::yes : CausalClocks::Count::no);
+    if (!wanted) return;
+    std::string lines =
+        single_line(event_text(event, names_)) + "\n" + names_.node(event.node) + " ";
+    JsonWriter writer(lines);
+    writer.begin_object();
+    for (const VectorClock::Entry& entry : clock.entries()) {
+      writer.field(names_.node(entry.node), entry.count);
     }
-    if (found) out[*found] += " *** " + violation_mark(violation) + " ***";
+    writer.end_object();
+    lines += '\n';
+    draft_.add({event.number, event.node.value, static_cast<uint32_t>(event.kind)}, lines);
   }
-  return out;
-}
 
-void write_event(const RecordedRun& run, const TraceEvent& event, const VectorClock& clock,
-                 const std::string& more, std::string& out) {
-  out += single_line(event_text(event, run.names) + more) + "\n" + run.names.node(event.node) + " ";
-  JsonWriter writer(out);
-  writer.begin_object();
-  for (const VectorClock::Entry& entry : clock.entries()) {
-    writer.field(run.names.node(entry.node), entry.count);
+  void finish(const RecordedRun& run, TextSink& out) override {
+    const std::map<uint64_t, std::string> marks = marks_of(run);
+    out.text() += "(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})\n^=== (?<trace>.*) ===$\n";
+    out.text() +=
+        "=== " + single_line(run.scenario) + " seed=" + std::to_string(run.seed) + " ===\n";
+    draft_.for_each([&](const TraceDraft::Label& label, std::string_view lines) {
+      const bool is_send = static_cast<EventKind>(label.kind) == EventKind::send;
+      std::string more = is_send ? fate_text(place_of(label.event)) : "";
+      if (const auto mark = marks.find(label.event); mark != marks.end()) more += mark->second;
+      const size_t end = lines.find('\n');
+      out.text().append(lines.substr(0, end)).append(single_line(more)).append(lines.substr(end));
+      out.next();
+    });
+    out.flush();
   }
-  writer.end_object();
-  out += '\n';
-}
+
+ private:
+  uint32_t place_of(uint64_t event) const { return static_cast<uint32_t>(event - first_event_); }
+
+  // Drops are no event of a host, so a send says itself that its message never arrived.
+  std::string fate_text(uint32_t send) const {
+    if (fates_.is_delivered(send)) return "";
+    const uint32_t drop = fates_.other_ends()[send];
+    if (drop == MessageFates::kNone) return " (still in flight)";
+    return " (dropped: " + drop_causes_.at(drop) + ")";
+  }
+
+  // The violations by the event that shows each: ShiViz knows only events of hosts, so that is the
+  // last one until then, of the violation's node if it has one.
+  std::map<uint64_t, std::string> marks_of(const RecordedRun& run) {
+    std::map<uint64_t, std::string> out;
+    for (const Violation& violation : run.violations) {
+      std::optional<uint64_t> found;
+      draft_.for_each([&](const TraceDraft::Label& label, std::string_view /*lines*/) {
+        const bool there = !violation.node.valid() || label.owner == violation.node.value;
+        if (there && label.event <= violation.event) found = label.event;
+      });
+      if (found) out[*found] += " *** " + violation_mark(violation) + " ***";
+    }
+    return out;
+  }
+
+  const Names& names_;
+  const TraceFilter& filter_;
+  TraceDraft& draft_;
+  CausalClocks clocks_;
+  MessageFates fates_;
+  uint64_t first_event_ = 0;
+  std::map<uint32_t, std::string> drop_causes_;  // by the drop's place
+};
 
 }  // namespace
 
-void export_shiviz(const RecordedRun& run, const ExportOptions& options, TextSink& out) {
-  const MessageFates fates = match_messages(run.events);
-  out.text() += "(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})\n^=== (?<trace>.*) ===$\n";
-  out.text() += "=== " + single_line(run.scenario) + " seed=" + std::to_string(run.seed) + " ===\n";
-  const std::map<uint32_t, std::string> marks = marks_of(run, options.filter);
-  CausalClocks clocks;
-  for (uint32_t i = 0; i < run.events.size(); ++i) {
-    const TraceEvent& event = run.events[i];
-    const bool wanted =
-        is_node_event(event.kind) && event.node.valid() && options.filter.keeps(event);
-    const VectorClock& clock =
-        clocks.next(event, wanted ? CausalClocks::Count::yes : CausalClocks::Count::no);
-    if (!wanted) continue;
-    std::string more = event.kind == EventKind::send ? fate_text(run, fates, i) : "";
-    if (const auto mark = marks.find(i); mark != marks.end()) more += mark->second;
-    write_event(run, event, clock, more, out.text());
-    out.next();
-  }
-  out.flush();
+std::unique_ptr<TraceWriter> shiviz_writer(const Names& names, const ExportOptions& options,
+                                           TraceDraft& draft) {
+  return std::make_unique<ShivizWriter>(names, options, draft);
 }
 
 }  // namespace ordain

@@ -12,8 +12,8 @@ namespace {
 std::vector<std::string> told() {
   const SampleRun sample;
   std::vector<std::string> out;
-  for (const TraceEvent& event : sample.run().events) {
-    out.push_back(event_text(event, sample.run().names));
+  for (const TraceEvent& event : sample.events()) {
+    out.push_back(event_text(event, sample.names()));
   }
   return out;
 }

@@ -6,7 +6,7 @@ namespace ordain::test {
 namespace {
 
 std::string with_exact(std::string json) {
-  add_exact_integers(json, 0);
+  add_exact_integers(json);
   return json;
 }
 

@@ -15,7 +15,7 @@ using nlohmann::json;
 
 std::vector<json> exported(const ExportOptions& options = {}) {
   std::vector<json> out;
-  for (const std::string& line : lines_of(SampleRun().text(export_ndjson, options))) {
+  for (const std::string& line : lines_of(SampleRun().text(TraceFormat::ndjson, options))) {
     out.push_back(json::parse(line));
   }
   return out;
@@ -30,7 +30,7 @@ json first_of(const std::string& kind, const ExportOptions& options = {}) {
 
 TEST(Ndjson, WritesOneLineAnEvent) {
   const std::vector<json> events = exported();
-  ASSERT_EQ(events.size(), SampleRun().run().events.size());
+  ASSERT_EQ(events.size(), SampleRun().events().size());
   for (size_t i = 0; i < events.size(); ++i) EXPECT_EQ(events[i]["event"], i);
 }
 
@@ -170,7 +170,7 @@ TEST(Ndjson, AFactsFieldsAreWhatTheyMean) {
   SampleRun sample;
   const Won won{kN2, kNoNode, NodeBits::of({kN1, kC1}), Function::cas, true, -3};
   sample.trace().fact(Time{}, kN2, 0, Fact::of(won));
-  const json event = json::parse(lines_of(sample.text(export_ndjson)).back());
+  const json event = json::parse(lines_of(sample.text(TraceFormat::ndjson)).back());
   EXPECT_EQ(event["fields"], json::parse(R"({"leader":"n2","before":null,"voters":["n1","c1"],
                                              "function":"cas","again":true,"change":-3})"));
   const json schema = schema_of_traces();
@@ -182,7 +182,7 @@ TEST(Ndjson, TheSchemaKnowsCustomOperationsAndTokens) {
   sample.trace().operation(Time{}, kC1, own_operation(OpPhase::invoke, 2, Ask{1, "x"}));
   sample.trace().operation(Time{}, kC1, {OpPhase::invoke, Function::write, 3, 1, 7, 9, false, {}});
   const json schema = schema_of_traces();
-  for (const std::string& line : lines_of(sample.text(export_ndjson))) {
+  for (const std::string& line : lines_of(sample.text(TraceFormat::ndjson))) {
     const json event = json::parse(line);
     expect_valid(*variant_of(schema, event), event, schema);
   }
@@ -194,7 +194,7 @@ TEST(Ndjson, AViolationStandsBehindTheEventThatBrokeIt) {
                        {"safe", "n1 and n2", 4, Time{5}, kN2, 7}};
   const json schema = schema_of_traces();
   std::vector<json> all;
-  for (const std::string& line : lines_of(sample.text(export_ndjson))) {
+  for (const std::string& line : lines_of(sample.text(TraceFormat::ndjson))) {
     all.push_back(json::parse(line));
     expect_valid(*variant_of(schema, all.back()), all.back(), schema);
   }

@@ -13,7 +13,7 @@ namespace {
 using nlohmann::json;
 
 json exported(const ExportOptions& options = {}) {
-  return json::parse(SampleRun().text(export_perfetto, options));
+  return json::parse(SampleRun().text(TraceFormat::perfetto, options));
 }
 
 std::vector<json> with_phase(const std::string& phase) {
@@ -113,7 +113,7 @@ TEST(Perfetto, CrashesPausesAndCutsAreSpansThatEnd) {
 }
 
 TEST(Perfetto, EveryWindowHasAsManyEndsAsBeginnings) {
-  for (uint64_t edge = 0; edge < SampleRun().run().events.size(); ++edge) {
+  for (uint64_t edge = 0; edge < SampleRun().events().size(); ++edge) {
     for (const TraceFilter& filter : {TraceFilter{edge, 1000, {}, {}}, {0, edge, {}, {}}}) {
       int open = 0;
       const json trace = exported({filter});
@@ -143,7 +143,7 @@ TEST(Perfetto, CountersFollowFactsAndMessagesInFlight) {
 TEST(Perfetto, AViolationIsALineAcrossAllTracks) {
   SampleRun sample;
   sample.violations = {{"safe", "n1 and n2", 4, Time{5'000}, kN2, 7}};
-  const json trace = json::parse(sample.text(export_perfetto));
+  const json trace = json::parse(sample.text(TraceFormat::perfetto));
   const json& mark = trace["traceEvents"].back();
   EXPECT_EQ(mark["name"], "VIOLATED safe");
   EXPECT_EQ(mark["s"], "g");

@@ -70,6 +70,18 @@ void SampleRun::message(EventKind kind, NodeId node, NodeId peer, uint64_t n, ui
                  Payload::make(Ask{n, "line\nbreak; {\"q\":#}"}));
 }
 
+std::string SampleRun::text(TraceFormat format, const ExportOptions& options) const {
+  std::FILE* scratch = std::tmpfile();
+  TraceDraft draft(scratch);
+  const std::unique_ptr<TraceWriter> writer = trace_writer(format, names_, options, draft);
+  for (const TraceEvent& event : events()) writer->take(event);
+  std::string out;
+  TextSink sink(out);
+  writer->finish({"sample", 42, "00ff", violations}, sink);
+  std::fclose(scratch);
+  return out;
+}
+
 std::vector<std::string> lines_of(const std::string& text) {
   std::vector<std::string> out;
   std::istringstream in(text);

@@ -7,8 +7,7 @@
 #include <vector>
 
 #include "sim/core/trace.h"
-#include "sim/run/export/recorded_run.h"
-#include "sim/run/export/text_sink.h"
+#include "sim/run/export/format.h"
 
 namespace ordain::test {
 
@@ -29,16 +28,11 @@ class SampleRun {
  public:
   SampleRun();
 
-  RecordedRun run() const { return {trace_.events(), names_, "sample", 42, "00ff", violations}; }
+  const std::vector<TraceEvent>& events() const { return trace_.events(); }
+  const Names& names() const { return names_; }
   Trace& trace() { return trace_; }
 
-  using Exporter = void (*)(const RecordedRun&, const ExportOptions&, TextSink&);
-  std::string text(Exporter exporter, const ExportOptions& options = {}) const {
-    std::string out;
-    TextSink sink(out);
-    exporter(run(), options, sink);
-    return out;
-  }
+  std::string text(TraceFormat format, const ExportOptions& options = {}) const;
 
   std::vector<Violation> violations;
 

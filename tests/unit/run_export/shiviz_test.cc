@@ -39,7 +39,7 @@ ShivizLog parse(const std::string& text) {
 }
 
 ShivizLog exported(const ExportOptions& options = {}) {
-  return parse(SampleRun().text(export_shiviz, options));
+  return parse(SampleRun().text(TraceFormat::shiviz, options));
 }
 
 std::map<std::string, uint64_t> events_of_hosts(const ShivizLog& log) {
@@ -137,7 +137,7 @@ TEST(Shiviz, OrderSurvivesTheEventsBetween) {
 
 TEST(Shiviz, NoEventLineLooksLikeAHostLine) {
   const std::regex host_line("^\\S* \\{.*\\}$");
-  const std::vector<std::string> lines = lines_of(SampleRun().text(export_shiviz));
+  const std::vector<std::string> lines = lines_of(SampleRun().text(TraceFormat::shiviz));
   for (size_t i = 3; i < lines.size(); ++i) {
     EXPECT_EQ(std::regex_match(lines[i], host_line), i % 2 == 0) << lines[i];
   }
@@ -145,7 +145,7 @@ TEST(Shiviz, NoEventLineLooksLikeAHostLine) {
 }
 
 TEST(Shiviz, ASendSaysWhenItsMessageNeverArrived) {
-  const std::string text = SampleRun().text(export_shiviz);
+  const std::string text = SampleRun().text(TraceFormat::shiviz);
   EXPECT_NE(text.find("round=2 text=\"line\\nbreak; {\\\"q\\\":#}\" (dropped: loss)"),
             std::string::npos);
   EXPECT_NE(text.find("(dropped: receiver down)"), std::string::npos);
@@ -154,9 +154,9 @@ TEST(Shiviz, ASendSaysWhenItsMessageNeverArrived) {
 
 TEST(Shiviz, AViolationIsShownByTheLastEventOfItsNode) {
   SampleRun sample;
-  const size_t events = parse(sample.text(export_shiviz)).events.size();
+  const size_t events = parse(sample.text(TraceFormat::shiviz)).events.size();
   sample.violations = {{"safe", "n1 and n2", 1000, Time{9}, kN2, 7}};
-  const ShivizLog log = parse(sample.text(export_shiviz));
+  const ShivizLog log = parse(sample.text(TraceFormat::shiviz));
   EXPECT_EQ(log.events.size(), events);
   std::string last;
   for (const ShivizEvent& event : log.events) {
@@ -168,7 +168,8 @@ TEST(Shiviz, AViolationIsShownByTheLastEventOfItsNode) {
 TEST(Shiviz, ALineBreakInAReasonDoesNotSplitItsEvent) {
   SampleRun sample;
   sample.violations = {{"safe", "one\ntwo", 4, Time{5}, kN2, 7}};
-  EXPECT_NE(sample.text(export_shiviz).find("VIOLATED safe: one two ***\n"), std::string::npos);
+  EXPECT_NE(sample.text(TraceFormat::shiviz).find("VIOLATED safe: one two ***\n"),
+            std::string::npos);
 }
 
 }  // namespace

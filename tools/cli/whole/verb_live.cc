@@ -167,8 +167,7 @@ Report LiveJob::execute() {
   options.command = [&](const std::string& node) { return node_command(repeatable_, node, seed_); };
   options.folder = temporary ? temporary->path().string() : record;
   options.records = !record.empty();
-  options.tells_all = written.wants_trace() || written.wants_events();
-  options.judge.keep_trace = written.wants_trace();
+  options.tells_all = written.wants_events();
   options.judge.keep_history = written.wants_history();
   options.stopped = interrupted;
   options.hand = hand(faults);

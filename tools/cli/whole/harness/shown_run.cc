@@ -78,7 +78,6 @@ programs::TestRun TestJob::simulate(const Scenario& seeded, const Conclusion* ca
   if (!command.is_campaign()) repeated.emplace();  // a failure is verified and shrunk next
   std::optional<programs::DeferredCopies> deferred(std::in_place);
   api::RunOptions how;
-  how.keep_trace = files_.wants_trace();
   how.keep_folders = true;
   how.control = display_.control();
   how.on_start = [&](const Names& names) {
