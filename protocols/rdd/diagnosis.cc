@@ -51,8 +51,8 @@ std::string ProgramEnds::diagnose_violation(const FinalState& state) const {
     return "the driver waits for " + partition_name(order.stage, order.partition);
   }
   if (driver->ready.empty()) return "no task is running or ready to run";
-  return partition_name(driver->ready[0].stage, driver->ready[0].partition) +
-         " waits for an executor";
+  const ReadyTask& first = driver->ready.queues().front().first();
+  return partition_name(first.stage, first.partition) + " waits for an executor";
 }
 
 }  // namespace ordain::rdd

@@ -7,6 +7,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
 #include <variant>
@@ -17,6 +18,7 @@
 #include "protocols/rdd/config.h"
 #include "protocols/rdd/facts.h"
 #include "protocols/rdd/messages.h"
+#include "protocols/rdd/ready_tasks.h"
 #include "sim/core/action_call.h"
 #include "sim/core/context.h"
 #include "sim/core/durable.h"
@@ -72,15 +74,6 @@ struct FailedLink {
   BOOST_DESCRIBE_CLASS(FailedLink, (), (pings_left, failures), (), ())
 };
 
-// A task whose input is all there.
-struct ReadyTask {
-  uint32_t action = 0;  // for whose sake
-  uint32_t stage = 0;
-  uint32_t partition = 0;
-  std::vector<NodeId> near;  // who has what it reads; none: it does not matter
-  BOOST_DESCRIBE_CLASS(ReadyTask, (), (action, stage, partition, near), (), ())
-};
-
 // How a stage is getting on (messages.h).
 struct StageTry {
   uint32_t retry = 0;
@@ -131,7 +124,7 @@ struct Driver {
 
   bool moved = false;  // what there is has changed, and so what can run
   Backlog backlog;
-  std::vector<ReadyTask> ready;
+  ReadyTasks ready;
   std::map<uint32_t, LocalTime> ready_since;  // by stage: the first time that a task could run
   Payload directory;                          // a Directory
   uint64_t version = 0;
@@ -184,10 +177,10 @@ struct Driver {
 
   // --- scheduling.cc: who gets what
   bool has_room(const Seat& seat, const Config& config) const;
-  bool may_run_anywhere(const ReadyTask& task, Ctx& ctx) const;
+  bool has_waited(const StageQueue& queue, Ctx& ctx) const;
   NodeId next_taker(NodeId after, Ctx& ctx);
   void offer(NodeId executor, Ctx& ctx);
-  size_t choose(NodeId executor, Ctx& ctx);
+  std::optional<ReadyTask> take_best(NodeId executor, Ctx& ctx);
   void start(const ReadyTask& task, NodeId executor, Reason reason, Ctx& ctx);
   void speculate(Ctx& ctx);
 

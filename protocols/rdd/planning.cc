@@ -76,7 +76,8 @@ void Driver::plan(Ctx& ctx) {
       needs(running.order.stage, running.order.partition, now, ctx.config());
   }
   directory = Payload::make(std::move(now));
-  for (const ReadyTask& task : ready) ready_since.emplace(task.stage, ctx.now());
+  for (const StageQueue& queue : ready.queues())
+    ready_since.try_emplace(queue.first().stage, ctx.now());
 }
 
 // A stage's number is higher than those of the stages that it reads.
@@ -117,7 +118,7 @@ std::set<uint32_t> Driver::want(uint32_t action, uint32_t stage, Directory& now,
     std::set<uint32_t> missing;
     for (const uint32_t partition : stages[next].idle) {
       const Needs task = needs(next, partition, now, config);
-      if (can_run(task, now)) ready.push_back({action, next, partition, near(task, now, config)});
+      if (can_run(task, now)) ready.add({action, next, partition, near(task, now, config)});
       for (const Shuffled& from : task.shuffled) {
         if (!stages[from.stage].all_completed()) missing.insert(from.stage);
       }

@@ -10,8 +10,9 @@ bool Driver::has_room(const Seat& seat, const Config& config) const {
   return seat.available() && seat.life > 0 && seat.attempts.size() < config.slots;
 }
 
-bool Driver::may_run_anywhere(const ReadyTask& task, Ctx& ctx) const {
-  return task.near.empty() || ctx.now() - ready_since.at(task.stage) >= ctx.config().locality_wait;
+// Whether the stage's tasks may run far from their input by now.
+bool Driver::has_waited(const StageQueue& queue, Ctx& ctx) const {
+  return ctx.now() - ready_since.at(queue.first().stage) >= ctx.config().locality_wait;
 }
 
 // Returns the next executor that can start a ready task, or kNoNode, which is above all others.
@@ -19,34 +20,31 @@ bool Driver::may_run_anywhere(const ReadyTask& task, Ctx& ctx) const {
 NodeId Driver::next_taker(NodeId after, Ctx& ctx) {
   const auto is_free = [&](NodeId executor) { return has_room(seat(executor), ctx.config()); };
   NodeId out = kNoNode;
-  for (const ReadyTask& task : ready) {
-    if (may_run_anywhere(task, ctx)) {
+  for (const StageQueue& queue : ready.queues()) {
+    if (queue.has_task_near_nobody() || has_waited(queue, ctx)) {
       for (NodeId executor(after.value + 1); executor.value <= seats.size(); ++executor.value) {
         if (is_free(executor)) return executor;
       }
       return kNoNode;
     }
-    for (const NodeId executor : task.near) {
-      if (after < executor && executor < out && is_free(executor)) out = executor;
-    }
+    NodeId executor = queue.next_near(after);
+    while (executor < out && !is_free(executor)) executor = queue.next_near(executor);
+    out = std::min(out, executor);
   }
   return out;
 }
 
 void Driver::offer(NodeId executor, Ctx& ctx) {
   while (has_room(seat(executor), ctx.config())) {
-    const size_t chosen = choose(executor, ctx);
-    if (chosen == ready.size()) break;
-    const ReadyTask task = ready[chosen];
-    ready.erase(ready.begin() + static_cast<ptrdiff_t>(chosen));
-    const bool again = stages[task.stage].tasks[task.partition].tried;
-    start(task, executor, again ? Reason::again : Reason::first, ctx);
+    const std::optional<ReadyTask> task = take_best(executor, ctx);
+    if (!task) break;
+    const bool again = stages[task->stage].tasks[task->partition].tried;
+    start(*task, executor, again ? Reason::again : Reason::first, ctx);
   }
 }
 
-// The best ready task for this executor, of the first job or of the one that has least; none: the
-// size of the list.
-size_t Driver::choose(NodeId executor, Ctx& ctx) {
+// The best ready task for this executor, of the first job or of the one that has least.
+std::optional<ReadyTask> Driver::take_best(NodeId executor, Ctx& ctx) {
   std::map<uint32_t, size_t> running;  // by action, if that counts
   if (ctx.config().sharing == Sharing::fair && jobs.size() > 1) {
     for (const Seat& seat : seats) {
@@ -55,18 +53,19 @@ size_t Driver::choose(NodeId executor, Ctx& ctx) {
   }
   // The fewest, the oldest, the nearest: in that order.
   std::pair<std::pair<size_t, uint32_t>, bool> best{{~size_t{0}, kNone}, true};
-  size_t out = ready.size();
-  for (size_t i = 0; i < ready.size(); ++i) {
-    const ReadyTask& task = ready[i];
-    const bool far = !task.near.empty() &&
-                     std::find(task.near.begin(), task.near.end(), executor) == task.near.end();
-    if (far && !may_run_anywhere(task, ctx)) continue;
-    const std::pair rank{std::pair{running[task.action], task.action}, far};
+  std::optional<std::pair<size_t, uint32_t>> chosen;  // a queue and a partition
+  for (size_t i = 0; i < ready.queues().size(); ++i) {
+    const StageQueue& queue = ready.queues()[i];
+    const std::optional<uint32_t> near = queue.first_for(executor);
+    if (!near && !has_waited(queue, ctx)) continue;
+    const uint32_t action = queue.first().action;
+    const std::pair rank{std::pair{running.contains(action) ? running[action] : 0, action}, !near};
     if (rank >= best) continue;
     best = rank;
-    out = i;
+    chosen = {i, near.value_or(queue.first().partition)};
   }
-  return out;
+  if (!chosen) return std::nullopt;
+  return ready.take(chosen->first, chosen->second);
 }
 
 void Driver::start(const ReadyTask& task, NodeId executor, Reason reason, Ctx& ctx) {
