@@ -2,6 +2,7 @@
 // keeps the ballot, or the ballot and the state, before it confirms.
 #include <algorithm>
 
+#include "protocols/kv/log_compaction.h"
 #include "protocols/paxos/cas/server.h"
 
 namespace ordain::cas_paxos {
@@ -41,6 +42,11 @@ void Server::refuse(uint64_t key, const Ballot& ballot, NodeId from, Ctx& ctx) {
 
 void Server::save(uint64_t key, Ctx& ctx) {
   ctx.append(Area::slots, ++last_record, SlotRecord{key, slots[key]});
+  if (!ctx.config().compacts_log || !kv::is_compaction_due(last_record, slots.size())) return;
+  const uint64_t first_copy = last_record + 1;
+  for (const auto& [each, slot] : slots)
+    ctx.append(Area::slots, ++last_record, SlotRecord{each, slot});
+  ctx.truncate_before(Area::slots, first_copy);
 }
 
 }  // namespace ordain::cas_paxos

@@ -7,6 +7,7 @@
 #include "protocols/paxos/quorum_summary.h"
 #include "protocols/paxos/registration.h"
 #include "protocols/paxos/tell.h"
+#include "sim/base/quirks/protocols.h"
 #include "sim/check/per_key.h"
 #include "sim/core/told.h"
 #include "sim/scenario/add_nodes.h"
@@ -55,6 +56,7 @@ const std::vector<MutantInfo<Mutant, Config>>& mutants() {
 std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   Config config = paxos::config_of<Config>(plan);
   config.mutants = planted_mutants(mutants(), plan);
+  config.compacts_log = !plan.rules().has(quirk::logs_grow);
   std::vector<std::unique_ptr<NodeTable>> out;
   add_nodes<Server>(std::move(config), plan.servers, out);
   kv::ClientConfig clients = kv::client_config(plan);

@@ -26,6 +26,7 @@ struct Config : Planted<Mutant>, paxos::ProposerConfig {
   Config() : ProposerConfig{.back_off_low = milliseconds(5), .back_off_high = milliseconds(40)} {}
 
   bool one_round_trip = false;  // a change brings the next one's phase 1 with it
+  bool compacts_log = true;     // filled in by the registration
 
   paxos::Quorums quorums() const { return paxos::quorums_of(servers, q1, q2); }
 };

@@ -36,6 +36,7 @@ struct Config : Planted<Mutant> {
   uint32_t servers = 0;
   bool in_story = false;  // servers also report how they route each request
   bool story_changes = false;
+  bool compacts_log = true;
 
   bool ring_changes() const { return story_changes || !changes.empty(); }
   Membership first_ring() const {

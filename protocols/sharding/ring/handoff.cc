@@ -53,9 +53,9 @@ void Server::handle(const Confirmed& confirmed, NodeId from, Ctx& ctx) {
     having.add(from);
     const NodeBits owners = topology.owners(found->first);
     if (owners.has(self) || (having & owners) != owners) continue;
-    ctx.append(Area::log, ++last_record, KeptRecord{receipt.key, {}});
-    ctx.fact(HandedOver{receipt.key, owners});
     store.erase(found);
+    save({receipt.key, {}}, ctx);
+    ctx.fact(HandedOver{receipt.key, owners});
   }
 }
 

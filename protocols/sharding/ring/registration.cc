@@ -14,6 +14,7 @@
 #include "protocols/sharding/ring/server.h"
 #include "protocols/sharding/ring/state_layout.h"
 #include "protocols/sharding/ring/tell.h"
+#include "sim/base/quirks/protocols.h"
 #include "sim/base/quirks/simulator.h"
 #include "sim/core/declared_numbers.h"
 #include "sim/scenario/add_nodes.h"
@@ -83,6 +84,7 @@ std::shared_ptr<const AnyTable> config_table() {
 Config config_of(const ClusterPlan& plan) {
   Config config = plan.config_as<Config>();
   config.servers = plan.servers;
+  config.compacts_log = !plan.rules().has(quirk::logs_grow);
   return config;
 }
 

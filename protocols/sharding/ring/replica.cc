@@ -1,4 +1,5 @@
 // What a replica does for a coordinator, and how a server keeps what it is given.
+#include "protocols/kv/log_compaction.h"
 #include "protocols/sharding/ring/server.h"
 
 namespace ordain::ring_store {
@@ -40,9 +41,19 @@ bool Server::keep(const Entry& entry, Ctx& ctx) {
   if (!merged.merge(entry.siblings.as<Siblings>())) return false;
   if (ctx.config().broken(Mutant::last_write_wins)) merged.versions = {merged.versions.back()};
   const Kept& now = store[position] = {entry.key, Payload::make(std::move(merged)), {}};
-  ctx.append(Area::log, ++last_record, KeptRecord{now.key, now.siblings});
+  save({now.key, now.siblings}, ctx);
   tell(now, ctx);
   return true;
+}
+
+// Requires that the store has the change already.
+void Server::save(KeptRecord record, Ctx& ctx) {
+  ctx.append(Area::log, ++last_record, std::move(record));
+  if (!ctx.config().compacts_log || !kv::is_compaction_due(last_record, store.size())) return;
+  const uint64_t first_copy = last_record + 1;
+  for (const auto& [position, kept] : store)
+    ctx.append(Area::log, ++last_record, KeptRecord{kept.key, kept.siblings});
+  ctx.truncate_before(Area::log, first_copy);
 }
 
 size_t Server::keep_all(const Entries& entries, Ctx& ctx) {

@@ -18,9 +18,12 @@ Server Server::recover(const Config& config, NodeId id, const Durable& disk) {
 }
 
 // A torn record ends early, so it was never confirmed: it is cut off. A whole record that fails its
-// checksum may have been. A key whose last record is lost stands as an earlier one had it.
+// checksum may have been. A key whose last record is lost stands as an earlier one had it, if the
+// log still has one.
 void Server::read_log(const Durable& disk) {
-  for (const Record& record : disk.area(static_cast<uint8_t>(Area::log)).log) {
+  const DurableArea& area = disk.area(static_cast<uint8_t>(Area::log));
+  last_record = area.first_index - 1;
+  for (const Record& record : area.log) {
     torn = record.torn;
     if (torn) return;
     ++last_record;

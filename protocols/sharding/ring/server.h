@@ -117,6 +117,7 @@ struct Server {
   bool may_answer(uint64_t of_ring, NodeId from, Ctx& ctx);
   bool keep(const Entry& entry, Ctx& ctx);
   size_t keep_all(const Entries& entries, Ctx& ctx);
+  void save(KeptRecord record, Ctx& ctx);
   void tell(const Kept& kept, Ctx& ctx) const;
 
   // handoff.cc

@@ -50,6 +50,8 @@ inline constexpr Quirk checks_on_request = ended_by("0.15");
 // A job reads an input although it is in doubt. A table's first or last row that may be data is
 // read as data, and an RDD function skips the elements that it cannot read.
 inline constexpr Quirk doubtful_inputs_read = ended_by("0.15");
+// The ring store and CASPaxos never compact their logs.
+inline constexpr Quirk logs_grow = ended_by("0.15");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)
