@@ -6,6 +6,7 @@ namespace ordain::mapreduce {
 
 Master::Master(const Config& config, NodeId) : seats(config.workers) {
   const Plan& plan = *config.plan;
+  input.reserve(plan.blocks.size());
   for (uint32_t number = 0; number < plan.blocks.size(); ++number) {
     const InputBlock& block = plan.blocks[number];
     input.push_back({{0, number}, block.text.size(), plan.files[block.file].source, {}});
@@ -82,6 +83,7 @@ void Master::lose(NodeId worker, Ctx& ctx) {
 void Master::order(NodeId worker, bool answer, Ctx& ctx) {
   Seat& seat = this->seat(worker);
   Orders out{next_number(), round, answer, {}, {}};
+  out.attempts.reserve(seat.attempts.size());
   for (const Running& running : seat.attempts) {
     out.attempts.push_back(running.order);
     if (running.order.kind == Kind::reduce && seat.located != version) out.located = located;
@@ -98,6 +100,7 @@ void Master::order_everybody(bool answer, Ctx& ctx) {
 void Master::publish(Ctx& ctx) {
   moved = false;
   Located now{round, version = next_number(), {}};
+  now.holders.reserve(maps.tasks.size());
   for (const Task& map : maps.tasks) now.holders.push_back(map.worker);
   located = Payload::make(std::move(now));
   for (NodeId worker(1); worker.value <= seats.size(); ++worker.value) {

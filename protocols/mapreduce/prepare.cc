@@ -1,15 +1,20 @@
 #include "protocols/mapreduce/prepare.h"
 
 #include <algorithm>
+#include <tuple>
+
+#include "protocols/mapreduce/job/remembered.h"
 
 namespace ordain::mapreduce {
 namespace {
 
-// No shipped job reads a field as a number.
-bool may_read_numbers(const JobEntry& entry) {
-  return std::none_of(shipped_jobs().begin(), shipped_jobs().end(),
-                      [&](const JobEntry& shipped) { return shipped.make == entry.make; });
+bool is_shipped(const JobEntry& entry) {
+  return std::any_of(shipped_jobs().begin(), shipped_jobs().end(),
+                     [&](const JobEntry& shipped) { return shipped.make == entry.make; });
 }
+
+// No shipped job reads a field as a number.
+bool may_read_numbers(const JobEntry& entry) { return !is_shipped(entry); }
 
 bool ignores_argument(const JobEntry& entry) {
   return entry.make == word_count || entry.make == inverted_index || entry.make == sort ||
@@ -55,7 +60,8 @@ void prepare(const Config& config, std::vector<InputFile> files, EngineRules rul
   auto plan = std::make_shared<Plan>();
   plan->program = entry.make(config.argument);
   if (!config.fails_at.empty()) plan->program = failing_at(config.fails_at, plan->program);
-  if (files.empty()) {
+  const bool is_generated = files.empty();
+  if (is_generated) {
     plan->files = make_up(config.text);
   } else {
     read_into_plan(config, std::move(files), rules, *plan);
@@ -65,7 +71,16 @@ void prepare(const Config& config, std::vector<InputFile> files, EngineRules rul
   if (entry.ordered)
     plan->bounds = sampled_bounds(*plan->program.front(), plan->files, config.reduces);
   config.plan = plan;
-  if (config.compare) config.expected = std::make_shared<const Reference>(run_sequentially(*plan));
+  if (!config.compare) return;
+  const auto evaluate = [&] { return run_sequentially(*plan); };
+  // A user's job may depend on more than its argument.
+  if (is_generated && config.text.is_short() && is_shipped(entry)) {
+    config.expected = remembered(std::tuple(entry.make, entry.ordered, config.argument,
+                                            config.fails_at, config.text, config.reduces),
+                                 evaluate);
+  } else {
+    config.expected = std::make_shared<const Reference>(evaluate());
+  }
 }
 
 std::shared_ptr<const Plan> with_mutants(const Config& config) {

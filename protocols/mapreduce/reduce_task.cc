@@ -65,6 +65,7 @@ void Worker::fetch(uint64_t number, NodeId from, Ctx& ctx) {
 void Worker::on(const ReadPieces& read, NodeId from, Ctx& ctx) {
   if (read.round != round) return;
   Pieces out{round, read.reduce, {}};
+  out.pieces.reserve(read.maps.size());
   for (const uint32_t map : read.maps) {
     const auto found = made.find(map);
     if (found != made.end() && read.reduce < found->second.size())
@@ -97,7 +98,7 @@ void Worker::on(const Pieces& pieces, NodeId from, Ctx& ctx) {
 uint64_t Worker::take(ReduceAttempt& attempt, const Pieces& pieces, NodeId from) {
   uint64_t taken = 0;
   for (const Piece& piece : pieces.pieces) {
-    if (attempt.pieces.emplace(piece.map, piece.pairs).second) taken += piece.pairs.size();
+    if (attempt.pieces.try_emplace(piece.map, piece.pairs).second) taken += piece.pairs.size();
   }
   const auto wanted = attempt.wanted.find(from);
   if (wanted != attempt.wanted.end())

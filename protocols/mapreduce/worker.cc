@@ -1,7 +1,6 @@
 #include "protocols/mapreduce/worker.h"
 
 #include <algorithm>
-#include <set>
 
 #include "protocols/mapreduce/facts.h"
 
@@ -61,18 +60,12 @@ void Worker::on(const Orders& now, NodeId, Ctx& ctx) {
     clones.clear();
     round = now.round;
   }
-  std::set<uint64_t> wanted, known;
-  for (const Assignment& order : now.attempts) wanted.insert(order.attempt);
-  for (const auto& [attempt, task] : maps) known.insert(attempt);
-  for (const auto& [attempt, task] : reduces) known.insert(attempt);
-  for (const auto& [attempt, result] : results) known.insert(attempt);
-  for (const uint64_t attempt : known) {
-    if (wanted.count(attempt) == 0) give_up(attempt, ctx);
-  }
+  for (const uint64_t attempt : unwanted_attempts(now)) give_up(attempt, ctx);
   for (const Assignment& order : now.attempts) {
     const auto map = maps.find(order.attempt);
     if (map != maps.end()) map->second.order.block.holders = order.block.holders;
-    if (known.count(order.attempt) > 0) continue;
+    if (map != maps.end() || reduces.contains(order.attempt) || results.contains(order.attempt))
+      continue;
     activity.last = ctx.now();
     order.kind == Kind::map ? start_map(order, ctx) : start_reduce(order, ctx);
   }
@@ -84,6 +77,24 @@ void Worker::on(const Orders& now, NodeId, Ctx& ctx) {
   if (!now.answer) return;
   report(ctx);
   report_computing(ctx);
+}
+
+// Those that the worker runs or has finished, and that the orders no longer name; lowest first.
+std::vector<uint64_t> Worker::unwanted_attempts(const Orders& now) const {
+  std::vector<uint64_t> wanted, out;
+  wanted.reserve(now.attempts.size());
+  for (const Assignment& order : now.attempts) wanted.push_back(order.attempt);
+  std::sort(wanted.begin(), wanted.end());
+  const auto add_unwanted = [&](const auto& by_attempt) {
+    for (const auto& [attempt, task] : by_attempt) {
+      if (!std::binary_search(wanted.begin(), wanted.end(), attempt)) out.push_back(attempt);
+    }
+  };
+  add_unwanted(maps);
+  add_unwanted(reduces);
+  add_unwanted(results);
+  std::sort(out.begin(), out.end());
+  return out;
 }
 
 void Worker::give_up(uint64_t attempt, Ctx& ctx) {

@@ -110,6 +110,7 @@ struct Worker {
   void report_computing(Ctx& ctx);
   void repeat_later(Ctx& ctx);
   void ask_again(Ctx& ctx);
+  std::vector<uint64_t> unwanted_attempts(const Orders& now) const;
   void give_up(uint64_t attempt, Ctx& ctx);
   // Empty: it is not here.
   Bytes text_of(const BlockId& id, const Ctx& ctx) const;

@@ -44,6 +44,7 @@ void Executor::on(const FetchBlocks& fetch, NodeId from, Ctx& ctx) {
 
 void Executor::serve(const Reader& reader, Ctx& ctx) {
   FetchedBlocks out{reader.attempt, {}, {}};
+  out.blocks.reserve(reader.blocks.size());
   for (const BlockId& id : reader.blocks) {
     Block input;
     const Block* block = find(id, input, ctx);

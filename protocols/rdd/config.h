@@ -27,6 +27,7 @@ BOOST_DEFINE_FIXED_ENUM_CLASS(Sharing, uint8_t, first_come, fair)
 
 struct Config : Planted<Mutant> {
   std::shared_ptr<const Functions> functions;  // that a program may name
+  bool has_shipped_functions = false;          // and no others
   std::vector<std::string> program = {
       "text().flat_map(words).map(one).reduce_by_key(sum).save(counts)"};
   mapreduce::MadeUp text;

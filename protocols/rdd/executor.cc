@@ -1,7 +1,6 @@
 #include "protocols/rdd/executor.h"
 
 #include <algorithm>
-#include <set>
 
 namespace ordain::rdd {
 
@@ -57,9 +56,13 @@ void Executor::on(const TaskOrders& now, NodeId, Ctx& ctx) {
   if (now.number <= orders) return;
   orders = now.number;
   for (const BlockId& file : now.unwanted) remove(file, ctx);
-  std::set<uint64_t> wanted;
-  for (const TaskOrder& order : now.attempts) wanted.insert(order.attempt);
-  const auto unwanted = [&](uint64_t attempt) { return wanted.count(attempt) == 0; };
+  std::vector<uint64_t> wanted;
+  wanted.reserve(now.attempts.size());
+  for (const TaskOrder& order : now.attempts) wanted.push_back(order.attempt);
+  std::sort(wanted.begin(), wanted.end());
+  const auto unwanted = [&](uint64_t attempt) {
+    return !std::binary_search(wanted.begin(), wanted.end(), attempt);
+  };
   std::erase_if(results, [&](const auto& entry) { return unwanted(entry.first); });
   std::erase_if(attempts, [&](const auto& entry) {
     if (!unwanted(entry.first)) return false;

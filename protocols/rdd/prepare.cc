@@ -1,5 +1,8 @@
 #include "protocols/rdd/prepare.h"
 
+#include <tuple>
+
+#include "protocols/mapreduce/job/remembered.h"
 #include "protocols/rdd/check_data.h"
 #include "protocols/rdd/number_columns.h"
 #include "protocols/rdd/program/generate.h"
@@ -43,15 +46,40 @@ Program parse_with_tables(const Config& config, ProgramInputs& inputs, mapreduce
   return out;
 }
 
-// Throws InputError for too much data, and for data that a function cannot read.
-Reference evaluate_and_check(const Config& config, ProgramInputs inputs,
-                             const mapreduce::JobFiles& read, EngineRules rules) try {
+struct Evaluated {
+  Program whole;  // with one partition for each file and shuffle
+  Reference reference;
+};
+
+std::shared_ptr<const Evaluated> evaluate_serially(const Config& config, ProgramInputs inputs) {
+  constexpr uint64_t kMostRememberedBytes = 65'536;  // more than the input of any bundled swarm
   inputs.block = ~uint64_t{0};
-  const Program whole = parse_configured(config, inputs, 1);
-  Reference out = run_serially(whole);
+  const auto evaluate = [&] {
+    Evaluated out{parse_configured(config, inputs, 1), {}};
+    out.reference = run_serially(out.whole);
+    return out;
+  };
+  std::vector<std::pair<uint32_t, Bytes>> texts;  // with their inputs
+  uint64_t bytes = 0;
+  for (const mapreduce::InputFile& file : inputs.files) {
+    texts.emplace_back(file.source.input, file.text);
+    bytes += file.text.size();
+  }
+  // A generated program does not come again, and a user's function may depend on anything.
+  if (config.random_program != 0 || !config.has_shipped_functions || bytes > kMostRememberedBytes)
+    return std::make_shared<const Evaluated>(evaluate());
+  return mapreduce::remembered(std::tuple(config.program, inputs.names, texts), evaluate);
+}
+
+// Throws InputError for too much data, and for data that a function cannot read.
+std::shared_ptr<const Reference> evaluate_and_check(const Config& config, ProgramInputs inputs,
+                                                    const mapreduce::JobFiles& read,
+                                                    EngineRules rules) try {
+  const std::shared_ptr<const Evaluated> out = evaluate_serially(config, std::move(inputs));
   if (config.random_program == 0 && !rules.has(quirk::doubtful_inputs_read))
-    config.data_warnings = report_findings(out.findings, whole, read, config.omission);
-  return out;
+    config.data_warnings =
+        report_findings(out->reference.findings, out->whole, read, config.omission);
+  return {out, &out->reference};
 } catch (const TooMuchData& error) {
   throw InputError("program",
                    {"", error.what(),
@@ -65,8 +93,7 @@ void prepare(const Config& config, ProgramInputs inputs, EngineRules rules) {
   mapreduce::JobFiles read;
   config.plan = std::make_shared<const Program>(parse_with_tables(config, inputs, read, rules));
   if (!config.compare) return;
-  config.expected =
-      std::make_shared<const Reference>(evaluate_and_check(config, std::move(inputs), read, rules));
+  config.expected = evaluate_and_check(config, std::move(inputs), read, rules);
 }
 
 void check_uncompared(const Config& config, ProgramInputs inputs, EngineRules rules) {

@@ -89,23 +89,24 @@ void OneCommitAPartition::follow_losses(const FactEvent& at) {
 
 void OneCommitAPartition::on(const TaskEnded& ended, const FactEvent& at, Report& report) {
   const Output output{ended.stage, ended.partition};
-  const std::string what = partition_name(ended.stage, ended.partition);
-  const auto [first, fresh] = committed.emplace(output, Commit{ended.executor, ended.file});
+  const auto what = [&] { return partition_name(ended.stage, ended.partition); };
+  const auto [first, fresh] = committed.try_emplace(output, Commit{ended.executor, ended.file});
   if (!fresh) {
     report.violated(name(),
-                    what + " was committed by " + name_of(first->second.executor) +
+                    what() + " was committed by " + name_of(first->second.executor) +
                         " and again by " + name_of(ended.executor),
                     at);
   } else if (running.erase({output, ended.executor}) == 0) {
     report.violated(name(),
-                    what + " was committed by " + name_of(ended.executor) +
+                    what() + " was committed by " + name_of(ended.executor) +
                         ", whose attempt had been abandoned",
                     at);
   } else if (!losses.trusts_reports() &&
              deleted_files.contains({output, ended.file, ended.executor})) {
     report.violated(
         name(),
-        what + " was committed by " + name_of(ended.executor) + ", which had deleted its file", at);
+        what() + " was committed by " + name_of(ended.executor) + ", which had deleted its file",
+        at);
   }
 }
 
@@ -142,9 +143,10 @@ void LineageDeterminism::on(const TaskEnded& ended, const FactEvent& at, Report&
   if (determinacy == Determinacy::indeterminate ||
       (takes && determinacy != Determinacy::determinate))
     return;
-  const auto [first, fresh] = contents.emplace(Output{ended.stage, ended.partition}, ended.content);
+  const auto [first, fresh] =
+      contents.try_emplace(Output{ended.stage, ended.partition}, ended.content);
   const uint64_t bytes = inputs[{first->first, ended.executor}];
-  const uint64_t first_bytes = first_inputs.emplace(first->first, bytes).first->second;
+  const uint64_t first_bytes = first_inputs.try_emplace(first->first, bytes).first->second;
   if (fresh || first->second == ended.content) return;
   const std::string input =
       bytes == first_bytes

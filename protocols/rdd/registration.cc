@@ -38,6 +38,10 @@ std::string list_of(const Known& known, const Functions& functions) {
 std::shared_ptr<const AnyTable> config_table(const Functions& functions) {
   Config defaults;
   defaults.functions = std::make_shared<const Functions>(functions);
+  const Functions& shipped = shipped_functions();
+  defaults.has_shipped_functions = functions.of_elements == shipped.of_elements &&
+                                   functions.of_values == shipped.of_values &&
+                                   functions.usage == shipped.usage && functions.checked;
   return Table<Config>("rdd", defaults)
       .field("program", &Config::program,
              "the driver program, one statement per line. Element functions: " +

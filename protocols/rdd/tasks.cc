@@ -150,7 +150,7 @@ void Executor::run_if_complete(uint64_t number, Ctx& ctx) {
   const uint64_t salt = config.broken(Mutant::cache_diverges) ? number : 0;
   TaskOutput out;
   try {
-    out = run_task(*config.plan, order.stage, order.partition, attempt.given, salt);
+    out = run_task(*config.plan, order.stage, order.partition, attempt.given, {salt});
   } catch (const TooMuchData&) {
     return ctx.fact(DataLimitExceeded{order.stage});
   }

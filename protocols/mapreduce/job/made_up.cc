@@ -1,5 +1,6 @@
 #include "protocols/mapreduce/job/made_up.h"
 
+#include "protocols/mapreduce/job/remembered.h"
 #include "sim/base/rng.h"
 
 namespace ordain::mapreduce {
@@ -16,9 +17,7 @@ void append_word(uint64_t number, std::string& to) {
   }
 }
 
-}  // namespace
-
-std::vector<InputFile> make_up(const MadeUp& wanted) {
+std::vector<InputFile> generate_files(const MadeUp& wanted) {
   std::vector<InputFile> out;
   for (uint32_t file = 0; file < wanted.files; ++file) {
     std::string text;
@@ -34,6 +33,13 @@ std::vector<InputFile> make_up(const MadeUp& wanted) {
     out.push_back({{"made_up_" + std::to_string(file + 1), file}, Bytes(std::move(text))});
   }
   return out;
+}
+
+}  // namespace
+
+std::vector<InputFile> make_up(const MadeUp& wanted) {
+  const auto generate = [&] { return generate_files(wanted); };
+  return wanted.is_short() ? *remembered(wanted, generate) : generate();
 }
 
 }  // namespace ordain::mapreduce

@@ -10,33 +10,6 @@
 namespace ordain::mapreduce {
 namespace {
 
-// Seven bits a byte, the lowest first; the highest bit says that there are more.
-void append_text(std::string_view text, std::string& to) {
-  uint64_t size = text.size();
-  for (; size >= 128; size >>= 7) to.push_back(static_cast<char>(size | 128));
-  to.push_back(static_cast<char>(size));
-  to.append(text);
-}
-
-// Whatever it is given: what ends too early is what there is.
-std::string_view take_text(std::string_view& rest) {
-  uint64_t size = 0;
-  uint8_t byte = 128;
-  for (uint32_t shift = 0; byte >= 128 && shift < 63 && !rest.empty(); shift += 7) {
-    byte = static_cast<uint8_t>(rest.front());
-    rest.remove_prefix(1);
-    size |= uint64_t{byte & 127U} << shift;
-  }
-  const std::string_view text = rest.substr(0, size);
-  rest.remove_prefix(text.size());
-  return text;
-}
-
-uint64_t content_of_pair(const Pair& pair) {
-  return derive_key(hash_bytes(pair.key.data(), pair.key.size()),
-                    hash_bytes(pair.value.data(), pair.value.size()));
-}
-
 // Texts that become pieces.
 struct Writer {
   explicit Writer(const Partition& by) : partition(by), texts(by.tasks()) {}
@@ -99,6 +72,7 @@ Pair Pairs::pair(const Place& place) const {
 }
 
 Pairs::Pieces Pairs::pieces(const Job& job, const Partition& partition) {
+  places_.reserve(places_.size() + sums_.size());
   for (const auto& sum : sums_.in_order_of_coming()) emit(sum.key, std::to_string(sum.value));
   std::vector<Pair> sorted;
   sorted.reserve(places_.size());
@@ -111,6 +85,7 @@ Pairs::Pieces Pairs::pieces(const Job& job, const Partition& partition) {
     for (const Pair& pair : sorted) writer.write(pair);
   }
   Pieces out{{}, writer.content};
+  out.by_task.reserve(writer.texts.size());
   for (std::string& text : writer.texts) out.by_task.push_back(piece_bytes(std::move(text)));
   return out;
 }
@@ -123,18 +98,13 @@ std::vector<std::string> Pairs::keys() const {
   return out;
 }
 
-void append_pair(const Pair& pair, std::string& to) {
-  append_text(pair.key, to);
-  append_text(pair.value, to);
-}
-
-Pair take_pair(std::string_view& rest) {
-  const std::string_view key = take_text(rest);
-  return {key, take_text(rest)};
-}
-
 void append_pairs(std::string_view piece, std::vector<Pair>& to) {
   while (!piece.empty()) to.push_back(take_pair(piece));
+}
+
+uint64_t content_of_pair(const Pair& pair) {
+  return derive_key(hash_bytes(pair.key.data(), pair.key.size()),
+                    hash_bytes(pair.value.data(), pair.value.size()));
 }
 
 uint64_t content_of(const std::vector<Pair>& pairs) {

@@ -59,9 +59,37 @@ class Pairs {
   Counters counters_;
 };
 
+// Seven bits a byte, the lowest first; the highest bit says that there are more.
+inline void append_text(std::string_view text, std::string& to) {
+  uint64_t size = text.size();
+  for (; size >= 128; size >>= 7) to.push_back(static_cast<char>(size | 128));
+  to.push_back(static_cast<char>(size));
+  if (!text.empty()) to.append(text);
+}
+
+// Whatever it is given: what ends too early is what there is.
+inline std::string_view take_text(std::string_view& rest) {
+  uint64_t size = 0;
+  uint8_t byte = 128;
+  for (uint32_t shift = 0; byte >= 128 && shift < 63 && !rest.empty(); shift += 7) {
+    byte = static_cast<uint8_t>(rest.front());
+    rest.remove_prefix(1);
+    size |= uint64_t{byte & 127U} << shift;
+  }
+  const std::string_view text = rest.substr(0, size);
+  rest.remove_prefix(text.size());
+  return text;
+}
+
 // One pair at a piece's end, and the first one of what is left of it.
-void append_pair(const Pair& pair, std::string& to);
-Pair take_pair(std::string_view& rest);
+inline void append_pair(const Pair& pair, std::string& to) {
+  append_text(pair.key, to);
+  append_text(pair.value, to);
+}
+inline Pair take_pair(std::string_view& rest) {
+  const std::string_view key = take_text(rest);
+  return {key, take_text(rest)};
+}
 // Returns a piece that reports show as "key: value, key: value".
 Bytes piece_bytes(std::string piece);
 // All pairs of a piece.
@@ -69,6 +97,7 @@ void append_pairs(std::string_view piece, std::vector<Pair>& to);
 
 // Equal for equal sets of pairs, in whatever order: their hashes added up.
 uint64_t content_of(const std::vector<Pair>& pairs);
+uint64_t content_of_pair(const Pair& pair);
 
 // Parses a count that the job itself has written; 0 for any other text. Numbers in the user's data
 // are for number.h.

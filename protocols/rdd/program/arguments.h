@@ -14,6 +14,7 @@ struct Usage {
   Takes takes = Takes::nothing;
   Check check = nullptr;   // null: it can read any element
   bool by_fields = false;  // it takes lines apart, so inputs that are tables are detected
+  bool operator==(const Usage&) const = default;
 };
 
 // Returns how a call is written: "field N".

@@ -32,10 +32,12 @@ void note_quoted_filter(const Dataset& filter, bool matched, SiteFindings& findi
 
 }  // namespace
 
-Evaluation::Evaluation(const Program& program, const std::vector<Block>& given, uint64_t salt,
-                       TaskOutput& out)
-    : program_(program), given_(given), salt_(salt), out_(out) {
-  for (const Block& block : given) blocks_[block.id] = &block;
+Evaluation::Evaluation(const Program& program, const std::vector<Block>& given,
+                       const TaskOptions& options, TaskOutput& out)
+    : program_(program), given_(given), options_(options), out_(out) {
+  for (const Block& block : given) {
+    if (block.id.kind != BlockKind::piece) blocks_[block.id] = &block;
+  }
 }
 
 Arguments Evaluation::arguments_of(const Call& call) const {
@@ -50,26 +52,30 @@ bool Evaluation::is_given(const PartitionId& id) const {
 }
 
 // The partitions that this task must have before it can compute `id`.
-std::vector<PartitionId> Evaluation::narrow_parents(const PartitionId& id) const {
-  if (is_given(id)) return {};
+template <class Visit>
+void Evaluation::for_each_narrow_parent(const PartitionId& id, const Visit& visit) const {
+  if (is_given(id)) return;
   const Dataset& dataset = program_.datasets[id.dataset];
-  if (dataset.operation == Operation::union_of) return {united(program_, dataset, id.number)};
-  std::vector<PartitionId> out;
+  if (dataset.operation == Operation::union_of) return visit(united(program_, dataset, id.number));
   for (const Dependency& parent : dataset.parents) {
-    if (!parent.wide()) out.push_back({parent.dataset, id.number});
+    if (!parent.wide()) visit(PartitionId{parent.dataset, id.number});
   }
+}
+
+std::optional<PartitionId> Evaluation::missing_parent(const PartitionId& id) const {
+  std::optional<PartitionId> out;
+  for_each_narrow_parent(id, [&](const PartitionId& parent) {
+    if (!out && !made_.contains(parent)) out = parent;
+  });
   return out;
 }
 
 // Uses no recursion, because a lineage can be thousands of datasets deep.
 Bytes Evaluation::partition(const PartitionId& id) {
-  const auto is_missing = [&](const PartitionId& other) { return made_.count(other) == 0; };
   std::vector<PartitionId> open;
-  if (is_missing(id)) open.push_back(id);
+  if (!made_.contains(id)) open.push_back(id);
   while (!open.empty()) {
-    const std::vector<PartitionId> parents = narrow_parents(open.back());
-    const auto missing = std::find_if(parents.begin(), parents.end(), is_missing);
-    if (missing != parents.end()) {
+    if (const std::optional<PartitionId> missing = missing_parent(open.back())) {
       open.push_back(*missing);
     } else {
       evaluate(open.back());
@@ -115,8 +121,7 @@ Tallies Evaluation::tallies_behind(const PartitionId& id) const {
       add(out_.kept[kept_.at(next)].tallies, out);
     } else {
       if (out_.tallies.count(next) > 0) out.emplace(next, out_.tallies.at(next));
-      const std::vector<PartitionId> parents = narrow_parents(next);
-      open.insert(open.end(), parents.begin(), parents.end());
+      for_each_narrow_parent(next, [&](const PartitionId& parent) { open.push_back(parent); });
     }
   }
   return out;
@@ -136,7 +141,8 @@ Bytes Evaluation::make(const Dataset& dataset, const PartitionId& id, Elements& 
   if (dataset.operation < Operation::union_of) {
     const Bytes input = readable(id);
     make_each(dataset, input, out);
-    screen_output(program_, id.dataset, input.view(), out.text(), out_.findings);
+    if (options_.screens_output)
+      screen_output(program_, id.dataset, input.view(), out.text(), out_.findings);
     if (is_quoted_filter(dataset))
       note_quoted_filter(dataset, !out.empty(), out_.findings[id.dataset]);
     return out.take();
@@ -206,7 +212,7 @@ void Evaluation::make_each(const Dataset& dataset, const Bytes& from, Elements& 
   for_each_element(from.view(), [&](const Element& element) {
     switch (dataset.operation) {
       case Operation::sample:
-        if (is_in_sample(element, share, salt_)) out.emit(element);
+        if (is_in_sample(element, share, options_.salt)) out.emit(element);
         return;
       case Operation::filter:
         call.function(element, arguments, of_one);

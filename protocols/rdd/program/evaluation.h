@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <vector>
 
 #include "protocols/rdd/program/task.h"
@@ -13,7 +14,7 @@ namespace ordain::rdd {
 class Evaluation {
  public:
   // `out` gets what is made beside the partition itself.
-  Evaluation(const Program& program, const std::vector<Block>& given, uint64_t salt,
+  Evaluation(const Program& program, const std::vector<Block>& given, const TaskOptions& options,
              TaskOutput& out);
 
   // Throws TooMuchData.
@@ -22,7 +23,9 @@ class Evaluation {
 
  private:
   bool is_given(const PartitionId& id) const;
-  std::vector<PartitionId> narrow_parents(const PartitionId& id) const;
+  template <class Visit>
+  void for_each_narrow_parent(const PartitionId& id, const Visit& visit) const;
+  std::optional<PartitionId> missing_parent(const PartitionId& id) const;
   void evaluate(const PartitionId& id);
   Tallies tallies_behind(const PartitionId& id) const;
   Bytes make(const Dataset& dataset, const PartitionId& id, Elements& out);
@@ -34,11 +37,11 @@ class Evaluation {
 
   const Program& program_;
   const std::vector<Block>& given_;
-  std::map<BlockId, const Block*> blocks_;
+  std::map<BlockId, const Block*> blocks_;  // those given, but no pieces
   std::map<PartitionId, Bytes> made_;
   std::map<PartitionId, size_t> kept_;  // where in out_.kept
   uint64_t bytes_ = 0;                  // produced so far
-  uint64_t salt_;
+  TaskOptions options_;
   TaskOutput& out_;
 };
 

@@ -32,7 +32,8 @@ Needs needs_of(const Program& program, uint32_t stage, uint32_t partition, const
   while (!open.empty()) {
     const PartitionId next = open.back();
     open.pop_back();
-    if (!seen.insert(next).second) continue;
+    if (seen.contains(next)) continue;
+    if (!open.empty()) seen.insert(next);  // only another open path can come here again
     const Dataset& dataset = program.datasets[next.dataset];
     if (dataset.kept() && is_kept(next)) {
       out.blocks.insert({BlockKind::kept, next.dataset, next.number, 0});

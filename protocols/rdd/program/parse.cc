@@ -215,7 +215,7 @@ class Parser {
       if (!parse_ratio(argument)) refuse("sample needs a fraction", "sample(10%)");
       return one(Operation::sample, std::move(call));
     }
-    const std::map<std::string, Operation> of_two = {
+    static const std::map<std::string, Operation> of_two = {
         {"union", Operation::union_of}, {"join", Operation::join}, {"cogroup", Operation::cogroup}};
     const auto found = of_two.find(link.name);
     if (found != of_two.end())

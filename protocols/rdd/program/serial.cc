@@ -129,7 +129,7 @@ Reference run_serially(const Program& program) {
         for (uint32_t i = 0; i < program.tasks_of(shuffled.stage); ++i)
           given.push_back(blocks.at({BlockKind::piece, shuffled.stage, i, shuffled.piece}));
       }
-      TaskOutput made = run_task(program, stage, partition, given);
+      TaskOutput made = run_task(program, stage, partition, given, {.screens_output = true});
       bytes += bytes_of(made);
       if (bytes / kTasksOfData > program.most_bytes) throw TooMuchData();
       add(made.tallies, tallies);

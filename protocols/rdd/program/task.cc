@@ -54,6 +54,7 @@ std::vector<Bytes> divide(const Dataset& reader, const Bytes& data, uint32_t fro
     }
   });
   std::vector<Bytes> out;
+  out.reserve(texts.size());
   for (Elements& text : texts) out.push_back(text.take());
   return out;
 }
@@ -125,9 +126,10 @@ uint32_t partitions_to_sort(const Program& program, uint32_t variable) {
 }
 
 uint64_t content_of(const Bytes& data) {
-  std::vector<Element> elements;
-  mapreduce::append_pairs(data.view(), elements);
-  return mapreduce::content_of(elements);
+  uint64_t out = 0;
+  for_each_element(data.view(),
+                   [&](const Element& element) { out += mapreduce::content_of_pair(element); });
+  return out;
 }
 
 }  // namespace
@@ -135,10 +137,10 @@ uint64_t content_of(const Bytes& data) {
 void add(const Tallies& more, Tallies& to) { to.insert(more.begin(), more.end()); }
 
 TaskOutput run_task(const Program& program, uint32_t stage, uint32_t partition,
-                    const std::vector<Block>& given, uint64_t salt) {
+                    const std::vector<Block>& given, const TaskOptions& options) {
   TaskOutput out;
   const Stage& asked = program.stages.at(stage);  // named by a message
-  Evaluation evaluation(program, given, salt, out);
+  Evaluation evaluation(program, given, options, out);
   Bytes data = evaluation.partition({asked.dataset, partition});
   if (asked.shuffles()) {
     const Dataset& reader = program.datasets[asked.reader];

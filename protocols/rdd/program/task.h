@@ -34,10 +34,14 @@ struct TaskOutput {
   Findings findings{};
 };
 
-// `given`: all that needs_of() names, in the order in which it came. Other salts draw other samples
-// (the planted bug rd.cache_diverges). Throws TooMuchData.
+struct TaskOptions {
+  uint64_t salt = 0;  // other salts draw other samples (the planted bug rd.cache_diverges)
+  bool screens_output = false;  // for the findings, which only the serial evaluation reports
+};
+
+// `given`: all that needs_of() names, in the order in which it came. Throws TooMuchData.
 TaskOutput run_task(const Program& program, uint32_t stage, uint32_t partition,
-                    const std::vector<Block>& given, uint64_t salt = 0);
+                    const std::vector<Block>& given, const TaskOptions& options);
 
 // What an action's partitions come to, and what the driver makes of it.
 Bytes result_of(const Program& program, uint32_t action, const std::vector<Bytes>& partitions,
