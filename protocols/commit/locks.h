@@ -6,11 +6,11 @@
 // circles are looked for, whoever came first is first.
 #pragma once
 
-#include <map>
 #include <vector>
 
 #include "protocols/commit/config.h"
 #include "protocols/commit/transaction.h"
+#include "sim/base/small_map.h"
 #include "sim/core/state_shape.h"
 
 namespace ordain::commit {
@@ -33,7 +33,7 @@ struct Lock {
 };
 
 struct Locks {
-  std::map<uint64_t, Lock> by_key;  // those that somebody holds
+  SmallMap<uint64_t, Lock> by_key;  // those that somebody holds
   BOOST_DESCRIBE_CLASS(Locks, (), (by_key), (), ())
 
   // True: it holds the lock, now or before. False: it waits in the queue.

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "sim/base/small_map.h"
+
 namespace ordain::commit {
 namespace {
 
@@ -11,7 +13,7 @@ namespace {
 // key, wherever that lies by now.
 kv::Result result_of(const Coordination& ended) {
   Transaction read;
-  std::map<NodeId, uint32_t> next;
+  SmallMap<NodeId, uint32_t> next;
   for (const TransactionPart& part : ended.command.body.as<Transaction>()) {
     for (const auto& [site, answer] : ended.parts) {
       const auto& parts = answer.as<Transaction>();
@@ -114,11 +116,14 @@ void Site::begin(Txn txn, const kv::Command& command, LocalTime received, Ctx ct
   const auto& asked = command.body.as<Transaction>();
   std::optional<LocalTime> as_of;
   if (reads_without_locks(asked, config)) as_of = ctx.now() + config.clock_error;
-  std::map<NodeId, Transaction> by_site;
-  for (const TransactionPart& part : asked) by_site[site_of(part.key, config)].add(part);
-  for (const auto& [site, parts] : by_site) {
-    begun.parts[site] = Payload::make(parts);
-    ctx.send(site, Execute{txn, begun.parts[site], as_of});
+  for (const TransactionPart& part : asked) begun.parts[site_of(part.key, config)] = {};
+  for (auto& [site, parts] : begun.parts) {
+    Transaction there;
+    for (const TransactionPart& part : asked) {
+      if (site_of(part.key, config) == site) there.add(part);
+    }
+    parts = Payload::make(there);
+    ctx.send(site, Execute{txn, parts, as_of});
   }
   ctx.set_timer(Timer::work, config.work_timeout, txn.value);
 }

@@ -67,6 +67,7 @@ class SmallMap {
     for (; first != last; ++first) insert(*first);
   }
 
+  iterator erase(iterator entry) { return entries_.erase(entry); }
   void erase(const Key& key) {
     const auto found = find(key);
     if (found != entries_.end()) entries_.erase(found);

@@ -11,7 +11,7 @@ std::string ending(Outcome outcome) { return outcome == Outcome::commit ? "commi
 }  // namespace
 
 void Agreement::on(const Decided& decided, const FactEvent& at, Report& report) {
-  const auto [first, fresh] = decisions.emplace(decided.txn, First{decided.outcome, at.node});
+  const auto [first, fresh] = decisions.try_emplace(decided.txn, First{decided.outcome, at.node});
   if (fresh || first->second.outcome == decided.outcome) return;
   const auto [outcome, site] = first->second;
   const std::string other =
@@ -22,7 +22,8 @@ void Agreement::on(const Decided& decided, const FactEvent& at, Report& report) 
 }
 
 void Irrevocable::on(const Decided& decided, const FactEvent& at, Report& report) {
-  const auto [first, fresh] = decisions.emplace(std::pair{decided.txn, at.node}, decided.outcome);
+  const auto [first, fresh] =
+      decisions.try_emplace(std::pair{decided.txn, at.node}, decided.outcome);
   if (fresh || first->second == decided.outcome) return;
   report.violated(name(),
                   name_of(at.node) + " " + ending(decided.outcome) + name_of(decided.txn) +

@@ -5,8 +5,8 @@
 namespace ordain::ring_store {
 namespace {
 
-Payload payload_of(const Siblings& siblings) {
-  return siblings.versions.empty() ? Payload() : Payload::make(siblings);
+Payload payload_of(Siblings siblings) {
+  return siblings.versions.empty() ? Payload() : Payload::make(std::move(siblings));
 }
 
 }  // namespace
@@ -29,8 +29,9 @@ bool Server::has_room(Ctx& ctx) const {
 std::vector<Server::Target> Server::targets(uint64_t key, Ctx& ctx) const {
   const Config& config = ctx.config();
   const uint64_t position = placement::position_of(key);
-  std::vector<NodeId> list = topology.preference_list(position);
+  std::vector<NodeId> list = topology.preference_list(position, config.n + peers.suspected.count());
   if (config.broken(Mutant::same_host_twice)) {
+    list = topology.preference_list(position);
     for (size_t i = 0; i < list.size(); ++i)
       list[i] = NodeId(topology.ring().node_after(position, i));
   }
@@ -125,8 +126,8 @@ void Server::handle(const WriteReply& reply, NodeId from, Ctx& ctx) {
 void Server::end(uint64_t operation, Ctx& ctx) {
   const auto found = operations.find(operation);
   if (found == operations.end()) return;
-  const Operation& over = found->second;
-  const Payload newest = payload_of(over.found);
+  Operation& over = found->second;
+  const Payload newest = payload_of(std::move(over.found));
   const NodeBits owners = topology.owners(placement::position_of(over.key));
   for (const Answer& answer : over.answers) {
     if (answer.hash == newest.hash() || !owners.has(answer.from)) continue;

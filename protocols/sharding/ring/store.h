@@ -37,7 +37,9 @@ using Places = std::pair<Store::const_iterator, Store::const_iterator>;
 // What lies in the range, from the first to beyond the last.
 inline Places within(const Store& store, Range range) {
   if (range.last < range.first) return {store.end(), store.end()};
-  return {store.lower_bound(range.first), store.upper_bound(range.last)};
+  const auto first = store.lower_bound(range.first);
+  const bool is_empty = first == store.end() || first->first > range.last;
+  return {first, is_empty ? first : store.upper_bound(range.last)};
 }
 
 // A node of the tree.

@@ -35,8 +35,9 @@ std::shared_ptr<const Topology::Tables> Topology::tables_for(const Layout& layou
   return kept.emplace_back(std::make_shared<const Tables>(layout));
 }
 
-std::vector<NodeId> Topology::preference_list(uint64_t position) const {
-  const std::vector<uint32_t> met = ring().walk(position, tables_->layout.members.count());
+std::vector<NodeId> Topology::preference_list(uint64_t position, uint32_t most) const {
+  const std::vector<uint32_t> met =
+      ring().walk(position, std::min(most, tables_->layout.members.count()));
   return {met.begin(), met.end()};
 }
 

@@ -28,8 +28,9 @@ class Topology {
  public:
   Topology(const NodeBits& members, const Config& config, NodeId self);
 
-  // Every member: the first n own what lies here, the others stand in for them in this order.
-  std::vector<NodeId> preference_list(uint64_t position) const;
+  // The members, up to `most`: the first n own what lies here, and the others stand in for them in
+  // this order.
+  std::vector<NodeId> preference_list(uint64_t position, uint32_t most = NodeBits::kMost) const;
   // The first n of them.
   NodeBits owners(uint64_t position) const {
     return ring().size() == 0 ? NodeBits{} : tables_->owners[ring().successor(position)];

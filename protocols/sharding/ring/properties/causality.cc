@@ -20,14 +20,10 @@ void Causality::on_operation(const OpRecord& record) {
   if (op.phase != OpPhase::ok) return;
   std::vector<int64_t>& newest = acknowledged_[op.key];
   const Write* write = find(op.value, op.key);
-  std::vector<int64_t> kept;
-  for (const int64_t value : newest) {
-    const Write* other = find(value, op.key);
-    if (covers(other, write)) return;
-    if (!covers(write, other)) kept.push_back(value);
-  }
-  kept.push_back(op.value);
-  newest = std::move(kept);
+  const auto replaces_it = [&](int64_t value) { return covers(find(value, op.key), write); };
+  if (std::any_of(newest.begin(), newest.end(), replaces_it)) return;
+  std::erase_if(newest, [&](int64_t value) { return covers(write, find(value, op.key)); });
+  newest.push_back(op.value);
 }
 
 void Causality::found(NodeId client, uint64_t key, int64_t value) {

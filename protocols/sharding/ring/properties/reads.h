@@ -28,7 +28,9 @@ class JudgesReads : public Hears<P, Found> {
     Reading& reading = readings_[record.client];
     if (record.op.phase == OpPhase::invoke) {
       const auto due = causality.acknowledged().find(record.op.key);
-      reading = {due == causality.acknowledged().end() ? std::vector<int64_t>{} : due->second, {}};
+      reading.due.clear();
+      reading.found.clear();
+      if (due != causality.acknowledged().end()) reading.due = due->second;
     }
     if (record.op.phase == OpPhase::ok) static_cast<P&>(*this).judge(reading, record, report);
   }
