@@ -65,7 +65,7 @@ void Judge::take(const TraceEvent& event) {
   monitor_.observe(seen_);
   if (event.kind == EventKind::phase) heal();
   if (options_.see) options_.see(trace_.events().back());
-  if (!options_.keep_trace) trace_.forget_events();
+  trace_.forget_events();
 }
 
 // Each group's part of the core, in its numbers; parties are all in it.
@@ -89,7 +89,6 @@ RunResult Judge::finish() {
   out.virtual_time = settled_;
   out.events = trace_.count();
   out.core = core_;
-  if (options_.keep_trace) out.trace = trace_.events();
   return out;
 }
 

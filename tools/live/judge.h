@@ -21,7 +21,6 @@ class Judge {
  public:
   using See = std::function<void(const TraceEvent&)>;
   struct Options {
-    bool keep_trace = false;
     bool keep_history = false;
     See see;  // each event as it is taken
   };

@@ -43,3 +43,30 @@ case_mermaid_keywords() {
   id='[a-z0-9]+_[nc][0-9]+'
   exits 1 grep -vE "^(sequenceDiagram$|  autonumber$|  participant $id as |  Note over $id(,$id)?: |  $id(->>|--x)$id: )" t.mmd
 }
+
+# No format keeps the run's events in memory. They would take 100 MB.
+case_trace_is_streamed() { # slow cpu=30
+  echo '{"protocol": "raft", "nodes": 5, "duration": "20s", "seed": 1,
+    "clients": {"count": 5, "operations": 100000, "think": ["0ms", "20ms"]}}' >busy.json
+  plain=$(python3 peak.py "$ORDAIN" run busy.json)
+  for file in t.ndjson t.perfetto.json t.shiviz.log t.mmd; do
+    traced=$(python3 peak.py "$ORDAIN" run busy.json --trace $file)
+    test -s $file
+    ((traced <= 2 * plain + 16)) || fail "$plain MB without $file, $traced MB with it"
+  done
+}
+
+# A trace that cannot be written is an error after the verdict. The old file stays, and no other.
+case_failed_trace_keeps_old_file() {
+  mkdir out
+  exits 0 "$ORDAIN" run ping/happy --trace out/t.ndjson
+  cp out/t.ndjson old.ndjson
+  (
+    ulimit -f 64
+    exits 2 "$ORDAIN" run raft --seed 7 --trace out/t.ndjson
+    grep -q 't.ndjson" cannot be written: File too large' stderr
+    grep -q PASSED stdout
+  )
+  cmp out/t.ndjson old.ndjson
+  test "$(ls out)" = t.ndjson
+}

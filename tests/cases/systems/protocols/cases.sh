@@ -86,3 +86,12 @@ case_pbft_water_marks() {
       {\"expect\": {\"state\": {\"view\": 1, \"last_executed\": ${pair#*:}}, \"node\": \"n3\"}}]"
   done
 }
+
+# The ring store needs at most fifteen times the memory for ten times the clients.
+case_ring_memory_scales() { # slow cpu=30
+  echo '{"protocol": "ring_store", "nodes": 5, "duration": "30s", "seed": 1,
+    "clients": {"count": 10, "operations": 1000000}}' >ring.json
+  few=$(python3 peak.py "$ORDAIN" run ring.json)
+  many=$(python3 peak.py "$ORDAIN" run ring.json --set /clients/count=100)
+  ((many <= 15 * few)) || fail "$few MB for 10 clients, $many MB for 100"
+}
