@@ -1,5 +1,6 @@
 #include "sim/core/payload.h"
 
+#include <algorithm>
 #include <array>
 #include <cstdlib>
 #include <vector>
@@ -48,6 +49,13 @@ void Payload::release() {
   const MessageType* type = header_->type;
   if (type->destroy != nullptr) type->destroy(header_ + 1);
   detail::free_to_heap_or_pool(header_, static_cast<uint32_t>(sizeof(Header)) + type->bytes);
+}
+
+void Payload::measure() const {
+  Encoder encoded;
+  header_->type->encode(encoded, body());
+  header_->hash = hash_bytes(encoded.data(), encoded.size()) ^ header_->type->tag;
+  header_->bytes = static_cast<uint32_t>(std::min<uint64_t>(encoded.weight(), kUnmeasured - 1));
 }
 
 void Payload::refuse_as(const MessageType& wanted) const {

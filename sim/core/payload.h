@@ -62,6 +62,21 @@ inline void* allocate_block(uint32_t bytes) {
 template <class T>
 void corrupt(T& value, uint64_t random);
 
+// While one lives, a new payload of its thread is encoded and hashed only if something asks for its
+// hash or its size. A run without a digest (Trace::omit_digest) asks for few.
+class LazyHashes {
+ public:
+  LazyHashes() : were_on_(std::exchange(are_on_, true)) {}
+  LazyHashes(const LazyHashes&) = delete;
+  LazyHashes& operator=(const LazyHashes&) = delete;
+  ~LazyHashes() { are_on_ = were_on_; }
+  static bool are_on() { return are_on_; }
+
+ private:
+  static inline constinit thread_local bool are_on_ = false;
+  bool were_on_;
+};
+
 }  // namespace detail
 
 class Payload {
@@ -91,9 +106,9 @@ class Payload {
     const MessageType& kind = *header_->type;
     return kind.name_of != nullptr ? kind.name_of(body()) : kind.name;
   }
-  uint64_t hash() const { return header_ == nullptr ? 0 : header_->hash; }
+  uint64_t hash() const { return header_ == nullptr ? 0 : measured().hash; }
   // Of its encoding and of all that it carries inside: what it takes to send. At most 4 GB.
-  uint32_t bytes() const { return header_ == nullptr ? 0 : header_->bytes; }
+  uint32_t bytes() const { return header_ == nullptr ? 0 : measured().bytes; }
 
   template <class M>
   bool is() const;
@@ -126,9 +141,16 @@ class Payload {
     const MessageType* type;
     uint64_t hash;
     uint32_t references;
-    uint32_t bytes;
+    uint32_t bytes;  // kUnmeasured: neither this nor the hash is known yet
   };
+  static constexpr uint32_t kUnmeasured = ~uint32_t{0};
+
   const void* body() const { return header_ + 1; }
+  const Header& measured() const {
+    if (header_->bytes == kUnmeasured) measure();
+    return *header_;
+  }
+  void measure() const;
   uint64_t renamed_hash(const Encoder& out) const;
   [[noreturn, gnu::cold]] void refuse_as(const MessageType& wanted) const;
   void release();
@@ -242,14 +264,11 @@ Payload Payload::make(M message) {
   static_assert(alignof(M) <= 8);
   static_assert(DescribedStruct<M> || EncodesItself<M>,
                 "a message needs a description: BOOST_DESCRIBE_STRUCT(Message, (), (its, fields))");
-  Encoder encoded;
-  ordain::encode(encoded, message);
   void* block = detail::allocate_block(sizeof(Header) + sizeof(M));
   Payload out;
-  out.header_ = new (block)
-      Header{&kMessageType<M>, hash_bytes(encoded.data(), encoded.size()) ^ kMessageType<M>.tag, 1,
-             static_cast<uint32_t>(std::min<uint64_t>(encoded.weight(), ~uint32_t{0}))};
+  out.header_ = new (block) Header{&kMessageType<M>, 0, 1, kUnmeasured};
   new (out.header_ + 1) M(std::move(message));
+  if (!detail::LazyHashes::are_on()) out.measure();
   return out;
 }
 

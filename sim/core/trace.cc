@@ -44,10 +44,12 @@ void Trace::annotate(uint64_t number, std::shared_ptr<const FaultNote> note) {
 void Trace::operation(Time time, NodeId node, const OpEvent& op) {
   digest(time, EventKind::operation, static_cast<uint8_t>(op.phase), 0, node, kNoNode, op.number,
          op.key, static_cast<uint64_t>(op.function));
-  digest_.append(std::array<uint64_t, 3>{static_cast<uint64_t>(op.value),
-                                         static_cast<uint64_t>(op.new_value),
-                                         uint64_t{op.has_value} | uint64_t{!op.asked} << 1});
-  if (op.body) digest_.append(std::array<uint64_t, 1>{op.body.hash()});
+  if (has_digest_) {
+    digest_.append(std::array<uint64_t, 3>{static_cast<uint64_t>(op.value),
+                                           static_cast<uint64_t>(op.new_value),
+                                           uint64_t{op.has_value} | uint64_t{!op.asked} << 1});
+    if (op.body) digest_.append(std::array<uint64_t, 1>{op.body.hash()});
+  }
   if (is_read_) {
     keep(time, EventKind::operation, 0, 0, node, kNoNode, op.number, op.key, nullptr, nullptr, &op);
   }

@@ -1,4 +1,4 @@
-// The trace: every event of a run, in order. It is always digested; it is kept only when asked for.
+// The trace: every event of a run, in order. It is digested, but kept only when asked for.
 //
 // What the numbers `a` and `b` mean depends on the kind:
 //   send        a = n of the message on its link, b = delay in ns (0 when it is dropped)
@@ -111,16 +111,21 @@ class Trace {
     is_read_ = on || is_tapped_;
   }
   bool recording() const { return recording_; }
+  // For a run that needs no digest unless it fails, and is then repeated. Call it before any event.
+  void omit_digest() { has_digest_ = false; }
+  bool has_digest() const { return has_digest_; }
 
   // requires a < 2^32: a message's number on its link. Inline, like fact(): most events are one.
   [[gnu::always_inline]] void message(Time time, EventKind kind, uint8_t detail, uint16_t channel,
                                       NodeId node, NodeId peer, uint64_t a, uint64_t b,
                                       const Payload& payload) {
     ++count_;
-    const uint64_t what = kind_word(kind, detail, channel);
-    digest_.append(std::array<uint64_t, 5>{static_cast<uint64_t>(time.ns),
-                                           what | (uint64_t{node.value} << 32),
-                                           uint64_t{peer.value} | (a << 32), b, payload.hash()});
+    if (has_digest_) {
+      const uint64_t what = kind_word(kind, detail, channel);
+      digest_.append(std::array<uint64_t, 5>{static_cast<uint64_t>(time.ns),
+                                             what | (uint64_t{node.value} << 32),
+                                             uint64_t{peer.value} | (a << 32), b, payload.hash()});
+    }
     if (is_read_) keep(time, kind, detail, channel, node, peer, a, b, &payload);
   }
   void plain(Time time, EventKind kind, uint8_t detail, NodeId node, uint64_t a, uint64_t b,
@@ -130,10 +135,12 @@ class Trace {
   }
   [[gnu::always_inline]] void fact(Time time, NodeId node, uint16_t channel, const Fact& fact) {
     ++count_;
-    const auto& w = fact.words;
-    digest_.append(
-        words_of(time, EventKind::fact, 0, channel, node, kNoNode, w[0], w[1], fact.type->tag),
-        std::array<uint64_t, 4>{w[2], w[3], w[4], w[5]});
+    if (has_digest_) {
+      const auto& w = fact.words;
+      digest_.append(
+          words_of(time, EventKind::fact, 0, channel, node, kNoNode, w[0], w[1], fact.type->tag),
+          std::array<uint64_t, 4>{w[2], w[3], w[4], w[5]});
+    }
     if (is_read_) keep(time, EventKind::fact, 0, channel, node, kNoNode, 0, 0, nullptr, &fact);
   }
   void operation(Time time, NodeId node, const OpEvent& op);
@@ -176,7 +183,7 @@ class Trace {
   void digest(Time time, EventKind kind, uint8_t detail, uint16_t channel, NodeId node, NodeId peer,
               uint64_t a, uint64_t b, uint64_t hash) {
     ++count_;
-    digest_.append(words_of(time, kind, detail, channel, node, peer, a, b, hash));
+    if (has_digest_) digest_.append(words_of(time, kind, detail, channel, node, peer, a, b, hash));
   }
   [[gnu::cold]] void keep(Time time, EventKind kind, uint8_t detail, uint16_t channel, NodeId node,
                           NodeId peer, uint64_t a, uint64_t b, const Payload* payload = nullptr,
@@ -184,6 +191,7 @@ class Trace {
 
   RunningDigest digest_;
   uint64_t count_ = 0;
+  bool has_digest_ = true;
   bool recording_ = false, is_tapped_ = false;
   bool is_read_ = false;  // in either way
   std::vector<TraceEvent> events_, tapped_;

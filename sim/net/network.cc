@@ -65,6 +65,9 @@ void Network::set_ports(Ports ports) {
 void Network::look_for_rules() {
   combined_rules_ = 0;
   default_is_plain_ = !watched_ && config_.links.empty() && is_plain(config_.all) && ports_.empty();
+  const auto is_limited = [](const LinkRule& rule) { return rule.config.bandwidth != 0; };
+  limits_bandwidth_ = config_.all.bandwidth != 0 || !ports_.empty() ||
+                      std::any_of(config_.links.begin(), config_.links.end(), is_limited);
 }
 
 void Network::add_rule(LinkRule rule) {
@@ -175,7 +178,7 @@ Fate Network::send(NodeId from, NodeId to, uint32_t bytes, Time now, const Choic
   fate.held = cuts_.held(from, to);
   unusual_fate(link, from, to, bits, now, choices, fate);
   if (fate.dropped) return fate;
-  transfer(link, from, to, bytes, now, fate);
+  if (limits_bandwidth_) transfer(link, from, to, bytes, now, fate);
   if (link.fifo && !fate.dropped && !fate.held) {
     LinkUse& use = table_.use(from, to);
     fate.delay = behind_others(use, now, fate.delay);

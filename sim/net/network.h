@@ -58,6 +58,8 @@ class Network {
     look_for_rules();
   }
 
+  // Whether the size of a message can matter on some link.
+  bool limits_bandwidth() const { return limits_bandwidth_; }
   // What happens to a message of `bytes` that `from` sends to `to` now.
   Fate send(NodeId from, NodeId to, uint32_t bytes, Time now, const Choices& choices);
   // The delay from now on of a message that was held until now.
@@ -108,6 +110,7 @@ class Network {
   NetworkConfig config_;
   bool default_is_plain_ = true;  // no loss, duplication, ... in config_.all, no rules and ports
   bool watched_ = false;
+  bool limits_bandwidth_ = false;
   Duration shortest_;  // of config_.all.delay
   LinkTable table_;
   Ports ports_;

@@ -60,6 +60,7 @@ Run::Run(const RunSpec& spec, uint64_t seed, RunOptions options)
   world_.observe_steps(options_.steps);
   world_.choices().enable_buggify(spec.buggify);
   world_.trace().set_recording(options_.record_trace);
+  if (options_.omits_digest) world_.trace().omit_digest();
   detail::TraceSelector::attach(options_.filter, world_.trace());
   open_bounds(monitor_, world_);
   try {

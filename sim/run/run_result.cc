@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/rng.h"
 #include "sim/check/conclusion/listed_names.h"
 #include "sim/check/conclusion/rules.h"
 #include "sim/check/healing_adviser.h"
@@ -43,6 +44,10 @@ void RunResult::count(const OpEvent& op) {
   operations.invoked += op.phase == OpPhase::invoke ? 1 : 0;
   operations.ok += op.phase == OpPhase::ok ? 1 : 0;
   operations.failed += op.phase == OpPhase::failed ? 1 : 0;
+  for (const uint64_t word :
+       {static_cast<uint64_t>(op.phase) << 1 | uint64_t{op.has_value}, op.number, op.key,
+        static_cast<uint64_t>(op.value), static_cast<uint64_t>(op.new_value), op.body.hash()})
+    history_hash = mix64(history_hash + word);
 }
 
 void RunResult::set_undecided(Undecided cause) {

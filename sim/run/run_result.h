@@ -46,6 +46,7 @@ struct RunOptions {
   std::vector<ChoiceRecord>* choices = nullptr;  // takes down each choice of the world; not owned
   StepObserver* steps = nullptr;                 // not owned
   detail::TraceSelector* filter = nullptr;       // internal
+  bool omits_digest = false;                     // internal; see Trace::omit_digest
 };
 
 struct RunResult {
@@ -86,6 +87,7 @@ struct RunResult {
   std::map<std::string, uint64_t> inputs{};  // see Report::note_input
   std::vector<Site> unsent_overrides{};      // those of messages that were never sent
   std::optional<std::vector<FactEvent>> step_facts{};  // see ScriptedSteps; set by execute()
+  uint64_t history_hash = 0;  // of all operations, whether or not `history` has them
 
   void set_undecided(Undecided cause);  // sets both fields
   void count(const OpEvent& op);

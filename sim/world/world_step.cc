@@ -198,6 +198,7 @@ void World::act(NodeId node, const ActionCall* call) {
 }
 
 Digest128 World::final_digest() const {
+  if (!env_.trace.has_digest()) return {};
   Trace ended = env_.trace;
   Encoder state;
   for (uint32_t i = 0; i < population_.size(); ++i) {

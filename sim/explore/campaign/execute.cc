@@ -74,9 +74,11 @@ RunResult drive(const Scenario& sampled, const RunSpec& spec, const RunWatch& wa
   const platform::RunAheadScope scope;
   const bool is_traced = watch.keep_trace || watch.on_event || steering.needs_trace;
   const bool is_watched = watch.stop || watch.before_step;
+  std::optional<detail::LazyHashes> lazy;
+  if (steering.omits_digest) lazy.emplace();
   Run run(spec, sampled.seed,
           {is_traced, watch.keep_history, watch.stop_at_violation, steering.guide, nullptr,
-           steering.steps, watch.filter});
+           steering.steps, watch.filter, steering.omits_digest});
   World& world = run.world();
   if (is_traced && steering.guide != nullptr) steering.guide->follow(world.trace());
   if (steering.on_start) steering.on_start(world);

@@ -44,6 +44,7 @@ struct Steering {
   std::function<void(World&)> before_step{};
   StepObserver* steps = nullptr;
   std::function<void(World&)> after_steps{};
+  bool omits_digest = false;  // so its messages are hashed only on demand
 };
 
 struct JudgedRun {

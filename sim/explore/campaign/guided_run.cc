@@ -121,6 +121,7 @@ JudgedRun GuidedRun::run(const Guide::Note& note, const Guide::Note& note_skip,
   }
   if (!echoes_.empty()) guide.set_answers(echoes_);
   Steering steering{&guide, order_.strategy.wants_deliveries() || is_trial(), aims_ != nullptr};
+  steering.omits_digest = omits_digest_;
   steering.add_listeners = [this](RunSpec& spec) { add_listeners(spec); };
   steering.on_start = [&](World& world) {
     setting_.started_network = &world.network();
@@ -179,6 +180,7 @@ Overrides chosen_echoes(const RunOrder& order, const RunWatch& watch) {
   RunWatch blind;
   blind.stop = watch.stop;
   GuidedRun trial(order);
+  trial.omit_digest();
   trial.run({}, {}, blind);
   return trial.echoes();
 }

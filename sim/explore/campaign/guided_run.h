@@ -26,6 +26,8 @@ class GuidedRun {
   bool is_trial() const { return trial_ != nullptr; }
   const Overrides& echoes() const { return trial_->choices(); }  // of a trial run
 
+  // Makes run() faster, and leaves its digest at zero.
+  void omit_digest() { omits_digest_ = true; }
   // `note` is told of the strategy's answers, and `note_skip` of the aims that must not fire.
   // Call it only once.
   JudgedRun run(const Guide::Note& note, const Guide::Note& note_skip = {},
@@ -42,7 +44,7 @@ class GuidedRun {
   Scenario scenario_;
   RunSpec spec_;
   CoverageLog log_;
-  bool leaves_picks_ = false;
+  bool leaves_picks_ = false, omits_digest_ = false;
   std::vector<std::string> workload_;
   AimedFaults* aims_ = nullptr;
   Echoes* trial_ = nullptr;

@@ -1,9 +1,9 @@
 #include "sim/explore/campaign/run_one.h"
 
 #include <optional>
-#include <variant>
 
 #include "sim/base/quirks/stories.h"
+#include "sim/base/rng.h"
 #include "sim/check/lin/deferred_check.h"
 #include "sim/explore/campaign/execute.h"
 #include "sim/explore/campaign/guided_run.h"
@@ -18,8 +18,28 @@ namespace {
 
 constexpr const char* kOtherDigest = "a second run had a different digest";
 
+// Stands for the digest of a run that has none: its length, its history and its violations.
+uint64_t outline_of(const RunResult& result) {
+  uint64_t out = mix64(mix64(result.history_hash + result.events) +
+                       static_cast<uint64_t>(result.virtual_time.ns));
+  for (const Violation& violation : result.violations) out = mix64(out + violation.fingerprint);
+  return out;
+}
+
+// Returns whether the run of `spec` equals the first one. If that has no digest, it gets the digest
+// of a repetition, which must then repeat too.
+bool is_repeated(const RunSpec& spec, const RunResult& first, RunSummary& summary) {
+  if (summary.digest == Digest128{}) {
+    const RunResult second = run(spec, summary.seed());
+    summary.digest = second.digest;
+    if (outline_of(second) != outline_of(first)) return false;
+  }
+  return run(spec, summary.seed()).digest == summary.digest;
+}
+
 // The same run without the strategy: same digest, or where the two come apart.
-void verify_run(const GuidedRun& guided, const RunOrder& order, RunSummary& summary) {
+void verify_run(const GuidedRun& guided, const RunOrder& order, const RunResult& first,
+                RunSummary& summary) {
   // The strategy may have changed the drawn scenario's clients, but never those of a story.
   const Scenario& scenario = order.scenario.story ? order.scenario : guided.scenario();
   RunSpec spec = prepare_run(scenario, order.registry, guided.seed()).spec;
@@ -30,8 +50,8 @@ void verify_run(const GuidedRun& guided, const RunOrder& order, RunSummary& summ
   // Real time decides how much a program logs before it reaches a limit of the runner.
   const bool may_differ = has_programs && summary.verdict == Verdict::undecided;
   const bool compares_starts = has_programs && (!may_differ || order.always_verifies);
-  const bool same = may_differ || (has_programs && order.always_verifies) ||
-                    run(spec, summary.seed()).digest == summary.digest;
+  const bool same =
+      may_differ || (has_programs && order.always_verifies) || is_repeated(spec, first, summary);
   const std::optional<Divergence> divergence =
       same && !compares_starts ? std::nullopt : verify(spec, summary.seed());
   summary.verified = same && !divergence;
@@ -49,9 +69,12 @@ bool may_defer_check(const RunOrder& order) {
          !order.registry.find(order.scenario.protocol)->runs_programs;
 }
 
+bool is_due_for_verifying(const RunOrder& order) {
+  return order.always_verifies || order.index % kVerifyEach == kVerifyEach - 1;
+}
+
 bool needs_choices(const RunOrder& order, const RunSummary& summary) {
-  return summary.verdict != Verdict::pass || order.always_verifies ||
-         order.index % kVerifyEach == kVerifyEach - 1;
+  return summary.verdict != Verdict::pass || is_due_for_verifying(order);
 }
 
 // Returns the summary of a trial run (echoes.h) that passed, and need not be repeated.
@@ -59,15 +82,20 @@ std::optional<RunSummary> passed_trial(GuidedRun& trial, const RunOrder& order) 
   if (order.watch != nullptr) return std::nullopt;
   std::optional<check::lin::DeferredCheck> deferred;
   if (may_defer_check(order)) deferred.emplace();
+  trial.omit_digest();
   RunSummary out = trial.run({}).summary;
   if (needs_choices(order, out) || (deferred && !deferred->is_confirmed())) return std::nullopt;
   return out;
 }
 
-// Returns the run's verified summary. If it defers the check of its history and that check does not
-// pass, it returns only the digest, and the run must be repeated.
-std::variant<RunSummary, Digest128> attempt_run(GuidedRun& guided, const RunOrder& order,
-                                                bool defers_check) {
+struct Attempt {
+  uint64_t outline = 0;
+  // Is verified if it has to be. It is missing if the check of the history was deferred and has not
+  // passed, and the run must then be repeated.
+  std::optional<RunSummary> summary{};
+};
+
+Attempt attempt_run(GuidedRun& guided, const RunOrder& order, bool defers_check) {
   std::vector<std::pair<Site, uint64_t>> answered;
   const Guide::Note note = [&](const Site& site, uint64_t value) {
     answered.emplace_back(site, value);
@@ -78,18 +106,22 @@ std::variant<RunSummary, Digest128> attempt_run(GuidedRun& guided, const RunOrde
   const RunWatch watch = order.watch != nullptr ? *order.watch : RunWatch{};
   std::optional<check::lin::DeferredCheck> deferred;
   if (defers_check) deferred.emplace();
+  // Most runs pass, and then nobody reads their digests. The others get them from verify_run().
+  if (defers_check && order.verifies_violation && !is_due_for_verifying(order))
+    guided.omit_digest();
   JudgedRun judged = guided.run(repeats ? Guide::Note{} : note, {}, watch);
-  if (deferred && !deferred->is_confirmed()) return judged.summary.digest;
+  const uint64_t outline = outline_of(judged.result);
+  if (deferred && !deferred->is_confirmed()) return {outline};
   deferred.reset();
   RunSummary summary = std::move(judged.summary);
-  if (!needs_choices(order, summary)) return summary;
+  if (!needs_choices(order, summary)) return {outline, std::move(summary)};
   const bool failed = summary.verdict != Verdict::pass;
   if (repeats) GuidedRun(order).run(note);  // the same beginning gives the same answers
   for (const auto& [site, value] : answered) summary.answered[site] = value;
   if (AimedFaults* aims = guided.aims()) aims->keep_fired(judged.result);
   summary.settings = guided.settings();
   if (order.always_verifies || order.verifies_violation || summary.violations.empty())
-    verify_run(guided, order, summary);
+    verify_run(guided, order, judged.result, summary);
   // Under a plain seed, `run` would inject the named faults (story_swarm.h).
   const bool omits_faults =
       guided.scenario().leaves_out_swarm && !order.scenario.requested.rows.empty();
@@ -98,10 +130,11 @@ std::variant<RunSummary, Digest128> attempt_run(GuidedRun& guided, const RunOrde
     summary.token = token_of(order, guided).text();
     if (!summary.divergence.empty()) summary.divergence += " (--seed " + summary.token + ")";
   }
-  if (failed) return summary;
-  summary.answered.clear();
-  summary.settings.clear();
-  return summary;
+  if (!failed) {
+    summary.answered.clear();
+    summary.settings.clear();
+  }
+  return {outline, std::move(summary)};
 }
 
 }  // namespace
@@ -113,15 +146,15 @@ RunSummary run_one(const RunOrder& order) {
     RunOrder verified = order;  // or a nondeterministic failure of the trial would be lost
     verified.always_verifies = true;
     GuidedRun repetition(verified, chosen_echoes(order, order.watch ? *order.watch : RunWatch{}));
-    return std::get<RunSummary>(attempt_run(repetition, verified, false));
+    return attempt_run(repetition, verified, false).summary.value();
   }
-  std::variant<RunSummary, Digest128> first = attempt_run(guided, order, may_defer_check(order));
-  if (RunSummary* summary = std::get_if<RunSummary>(&first)) return std::move(*summary);
-  GuidedRun second(order);
-  RunSummary out = std::get<RunSummary>(attempt_run(second, order, false));
+  Attempt first = attempt_run(guided, order, may_defer_check(order));
+  if (first.summary) return std::move(*first.summary);
+  GuidedRun repetition(order);
+  Attempt second = attempt_run(repetition, order, false);
+  RunSummary out = std::move(second.summary).value();
   // Only a violation ends a run earlier. Otherwise a nondeterministic failure would be lost.
-  if (out.violations.empty() && out.digest != std::get<Digest128>(first) &&
-      out.divergence.empty()) {
+  if (out.violations.empty() && second.outline != first.outline && out.divergence.empty()) {
     out.verified = false;
     out.divergence = kOtherDigest;
   }

@@ -28,7 +28,8 @@ struct RunOrder {
 };
 
 // Runs with the strategy. A run that fails, and one in kVerifyEach others, is run again with what
-// the strategy answered as overrides and without the strategy, and has to be the same.
+// the strategy answered as overrides and without the strategy, and has to be the same. The other
+// runs may have no digest.
 RunSummary run_one(const RunOrder& order);
 
 // Returns the run's token without running it. Requires RunOrder::entry.

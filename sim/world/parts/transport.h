@@ -113,7 +113,8 @@ class Transport {
 template <class OnSent, class OnQueued>
 bool Transport::send(Environment& env, NodeId from, Effect& send, OnSent on_sent,
                      OnQueued on_queued) {
-  const Fate fate = network_.send(from, send.to, send.payload.bytes(), env.now(), env.choices);
+  const uint32_t bytes = network_.limits_bandwidth() ? send.payload.bytes() : 0;
+  const Fate fate = network_.send(from, send.to, bytes, env.now(), env.choices);
   note_sent(env, from, send, fate.number, fate.dropped ? Duration{} : fate.delay);
   const uint8_t awaited = on_sent(fate.number);
   if (fate.dropped || fate.corrupted || fate.held || fate.duplicated)
