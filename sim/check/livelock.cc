@@ -1,45 +1,69 @@
 #include "sim/check/livelock.h"
 
 #include <algorithm>
+#include <utility>
 
+#include "sim/base/rng.h"
 #include "sim/base/text.h"
 #include "sim/check/by_node.h"
 #include "sim/core/causal_step.h"
 
 namespace ordain {
+namespace {
+
+uint64_t term_of_state(NodeId node, const FactType* kind) {
+  return kind == nullptr ? 0 : mix64(kind->tag + node.value);
+}
+
+std::vector<std::pair<NodeId, std::string_view>> last_facts(
+    const std::vector<const FactType*>& state) {
+  std::vector<std::pair<NodeId, std::string_view>> out;
+  for (NodeId node(0); node.value < state.size(); ++node.value) {
+    if (state[node.value] != nullptr) out.emplace_back(node, state[node.value]->name);
+  }
+  return out;
+}
+
+}  // namespace
+
+void LivelockDetector::on_progress() {
+  if (visits_.empty()) return;
+  visits_.clear();
+  places_.clear();
+}
 
 void LivelockDetector::on_fact(const FactEvent& event) {
   if (event.fact.is<CausalStep>()) return;
   last_fact_ = event.time;
-  const std::string_view kind = event.fact.type->name;
   if (event.fact.is_progress()) on_progress();
-  const auto place =
-      std::lower_bound(now_.begin(), now_.end(), event.node.value,
-                       [](const auto& entry, uint32_t node) { return entry.first < node; });
-  if (place != now_.end() && place->first == event.node.value) {
-    if (place->second == kind) return;  // still the same state
-    place->second = kind;
-  } else {
-    now_.insert(place, {event.node.value, kind});
-  }
-  auto found = visits_.find(now_);
-  if (found == visits_.end()) {
+  if (event.node.value >= now_.size()) now_.resize(event.node.value + 1);
+  const FactType* before = std::exchange(now_[event.node.value], event.fact.type);
+  const uint64_t change =
+      term_of_state(event.node, event.fact.type) - term_of_state(event.node, before);
+  if (change == 0) return;  // still the same state
+  hash_ += change;
+  uint32_t place = places_.find(hash_);
+  if (place == NumberMap::kNone) {
     if (visits_.size() >= kStates) return;
-    found = visits_.emplace(now_, Visits{0, event.time, event.time}).first;
+    place = places_.at(hash_) = static_cast<uint32_t>(visits_.size());
+    visits_.push_back({0, event.time, event.time});
   }
-  ++found->second.count;
-  found->second.last = event.time;
-  found->second.previous_event = std::exchange(found->second.last_event, event.event);
+  Visits& visits = visits_[place];
+  if (visits.count++ == kOften) visits.state = now_;
+  visits.last = event.time;
+  visits.previous_event = std::exchange(visits.last_event, event.event);
 }
 
 std::string LivelockDetector::describe() const { return describe_at(last_fact_); }
 
-auto LivelockDetector::recurring(Time now) const -> const std::pair<const State, Visits>* {
-  const auto most = std::max_element(
-      visits_.begin(), visits_.end(),
-      [](const auto& a, const auto& b) { return a.second.count < b.second.count; });
-  if (most == visits_.end() || most->second.count <= kOften) return nullptr;
-  const Visits& visits = most->second;
+// Of states that came back equally often, it takes the first by their facts' names.
+const LivelockDetector::Visits* LivelockDetector::recurring(Time now) const {
+  const auto most =
+      std::max_element(visits_.begin(), visits_.end(), [](const Visits& a, const Visits& b) {
+        return a.count != b.count ? a.count < b.count : last_facts(b.state) < last_facts(a.state);
+      });
+  if (most == visits_.end() || most->count <= kOften) return nullptr;
+  const Visits& visits = *most;
   const Duration period = (visits.last - visits.first) / static_cast<int64_t>(visits.count - 1);
   return (now - last_fact_) / static_cast<int64_t>(kOften) > period ? nullptr : &*most;
 }
@@ -47,16 +71,16 @@ auto LivelockDetector::recurring(Time now) const -> const std::pair<const State,
 EventRange LivelockDetector::cycle_at(Time now) const {
   const auto* most = recurring(now);
   if (most == nullptr) return {};
-  return {most->second.previous_event + 1, most->second.last_event + 1};
+  return {most->previous_event + 1, most->last_event + 1};
 }
 
 std::string LivelockDetector::describe_at(Time now) const {
   const auto* most = recurring(now);
   if (most == nullptr) return "";
-  const Visits& visits = most->second;
+  const Visits& visits = *most;
   std::vector<std::string> nodes;
-  for (const auto& [node, kind] : most->first) {
-    nodes.push_back(name_of(NodeId(node)) + " " + std::string(kind));
+  for (const auto& [node, kind] : last_facts(visits.state)) {
+    nodes.push_back(name_of(node) + " " + std::string(kind));
   }
   return std::string("livelock: the same facts (").append(join(nodes, ", ")) + ") recurred " +
          std::to_string(visits.count - 1) + " times in " +

@@ -8,11 +8,10 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <string>
-#include <utility>
 #include <vector>
 
+#include "sim/base/number_map.h"
 #include "sim/check/property.h"
 #include "sim/core/fact.h"
 
@@ -21,7 +20,7 @@ namespace ordain {
 class LivelockDetector {
  public:
   void on_fact(const FactEvent& event);
-  void on_progress() { visits_.clear(); }
+  void on_progress();
 
   // "livelock: the same facts (n1 became_candidate, n2 voted) came back 41 times in 9.8s", or ""
   // when none came back `kOften` times.
@@ -38,18 +37,21 @@ class LivelockDetector {
   // A run may report without end: beyond so many states none is a cycle worth telling.
   static constexpr size_t kStates = 4096;
 
-  using State = std::vector<std::pair<uint32_t, std::string_view>>;  // node, kind of its last fact
+  using State = std::vector<const FactType*>;  // by node: of its last fact, or null
   struct Visits {
     uint64_t count = 0;
     Time first, last;
     uint64_t previous_event = 0, last_event = 0;
+    State state{};  // is kept only once it has come back `kOften` times
   };
   // Returns the state of the livelock, or null if there is none.
-  const std::pair<const State, Visits>* recurring(Time now) const;
+  const Visits* recurring(Time now) const;
 
-  State now_;  // by node
+  State now_;
+  uint64_t hash_ = 0;  // of `now_`: a sum over the nodes, so that a fact changes only one term
   Time last_fact_;
-  std::map<State, Visits> visits_;
+  std::vector<Visits> visits_;
+  NumberMap places_;  // in `visits_`, by hash
 };
 
 }  // namespace ordain
