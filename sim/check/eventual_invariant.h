@@ -16,6 +16,7 @@ class EventualInvariant : public PropertyOf<EventualInvariant> {
   std::vector<const FactType*> facts() const override { return {}; }
   void on_fact(const FactEvent& /*event*/, Report& /*report*/) override {}
   StateInvariant* as_state_invariant() override { return &invariant_; }
+  EventualInvariant* as_eventual_invariant() override { return this; }
   void on_heal(const std::vector<NodeId>& /*core*/) override { healed_ = true; }
   std::string pending() const override { return reason_; }
   bool reached() const override { return reason_.empty(); }

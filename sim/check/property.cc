@@ -49,6 +49,15 @@ void Report::add(Violation violation, std::string_view signature) {
   violations_.push_back(std::move(violation));
 }
 
+uint64_t& Report::count_of_probe(std::string_view name) {
+  for (auto& [known, times] : probes_) {
+    if (known == name) return times;
+  }
+  return probes_.emplace_back(name, 0).second;
+}
+
+std::map<std::string, uint64_t> Report::probes() const { return {probes_.begin(), probes_.end()}; }
+
 void Report::locate(const std::string& where) {
   violations_.back().reason.insert(0, (groups_ ? with_story_words(where, *groups_) : where) + ": ");
 }

@@ -116,9 +116,9 @@ class Report {
   // Says of the violation that was just kept where it is: "k3".
   void locate(const std::string& where);
   void add_diagnosis(size_t index, const std::string& clause);  // to violations()[index]
-  void probe(std::string_view name) { ++probes_[std::string(name)]; }
+  void probe(std::string_view name) { ++count_of_probe(name); }
   // Lists a probe that only the run itself reveals, even if it is never reached.
-  void declare_probe(std::string_view name) { probes_[std::string(name)]; }
+  void declare_probe(std::string_view name) { count_of_probe(name); }
   // The property can no longer tell whether it holds: without a violation the run is undecided,
   // unless it can after all once it has seen everything.
   void undecided(std::string_view property, std::string_view why);
@@ -145,15 +145,17 @@ class Report {
   const std::map<std::string, uint64_t>& inputs() const { return inputs_; }
 
   const std::vector<Violation>& violations() const { return violations_; }
-  const std::map<std::string, uint64_t>& probes() const { return probes_; }
+  std::map<std::string, uint64_t> probes() const;
   std::string undecided() const;  // which property, and why; empty: all could be judged
   Undecided undecided_cause() const;
 
  private:
+  uint64_t& count_of_probe(std::string_view name);
+
   const Groups* groups_ = nullptr;
   uint16_t group_ = 0;
   std::vector<Violation> violations_;
-  std::map<std::string, uint64_t> probes_;
+  std::vector<std::pair<std::string, uint64_t>> probes_;     // few, and their lengths mostly differ
   std::map<std::string, Undecided, std::less<>> undecided_;  // by property
   std::vector<VerdictReason> objections_;
   std::map<std::string, uint64_t> known_failures_, inputs_;
@@ -163,6 +165,7 @@ class Report {
 
 enum class Lifecycle : uint8_t { started, crashed, restarted };
 
+class EventualInvariant;
 class StateInvariant;
 struct FinalState;
 
@@ -212,6 +215,7 @@ class Property {
   virtual void finish(Report&) {}
   // Returns null unless it reads the nodes' states (state_invariant.h).
   virtual StateInvariant* as_state_invariant() { return nullptr; }
+  virtual EventualInvariant* as_eventual_invariant() { return nullptr; }
 
   // Returns whether healing must keep a node that is neither a server nor a client, such as an
   // operator, if these servers are healthy.

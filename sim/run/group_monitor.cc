@@ -47,6 +47,8 @@ GroupMonitor::GroupMonitor(const GroupMonitor& other)
     : subscriptions_(other.subscriptions_),
       listeners_(other.listeners_),
       operation_watchers_(other.operation_watchers_),
+      goals_(other.goals_),
+      invariants_(other.invariants_),
       healed_(other.healed_),
       reached_(other.reached_),
       news_(other.news_),
@@ -66,6 +68,8 @@ void GroupMonitor::subscribe() {
   std::vector<std::pair<const FactType*, std::vector<uint32_t>>> wanted;
   for (uint32_t i = 0; i < properties_.size(); ++i) {
     if (properties_[i]->wants_operations()) operation_watchers_.push_back(i);
+    if (properties_[i]->kind() == PropertyKind::eventually) goals_.push_back(i);
+    if (properties_[i]->as_state_invariant() != nullptr) invariants_.push_back(i);
     for (const FactType* type : properties_[i]->facts()) {
       auto found = std::find_if(wanted.begin(), wanted.end(),
                                 [&](const auto& entry) { return entry.first == type; });
@@ -148,9 +152,8 @@ void GroupMonitor::finish(Report& report) {
 
 bool GroupMonitor::goals_reached() {
   if (!std::exchange(news_, false)) return reached_;
-  reached_ = std::all_of(properties_.begin(), properties_.end(), [](const auto& property) {
-    return property->kind() != PropertyKind::eventually ||
-           detail::call_property(*property, std::mem_fn(&Property::reached));
+  reached_ = std::all_of(goals_.begin(), goals_.end(), [&](size_t i) {
+    return detail::call_property(*properties_[i], std::mem_fn(&Property::reached));
   });
   return reached_;
 }

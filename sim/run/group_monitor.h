@@ -42,6 +42,8 @@ class GroupMonitor {
 
   void add_probes(std::map<std::string, uint64_t>& out) const;  // 0 for each that is new
   const std::vector<std::unique_ptr<Property>>& properties() const { return properties_; }
+  // The numbers of the properties that were state invariants at the start.
+  const std::vector<size_t>& invariants() const { return invariants_; }
 
  private:
   // Who hears of a type of facts: `count` entries of listeners_ from `first` on.
@@ -56,7 +58,7 @@ class GroupMonitor {
   std::vector<std::unique_ptr<Property>> properties_;
   std::vector<Subscription> subscriptions_;  // a hash table: facts are told often
   std::vector<uint32_t> listeners_;          // numbers of properties
-  std::vector<size_t> operation_watchers_;
+  std::vector<size_t> operation_watchers_, goals_, invariants_;
   bool healed_ = false;
   bool reached_ = false;                     // as it was known last,
   bool news_ = true;                         // and whether anything has happened since

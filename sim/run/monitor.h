@@ -4,12 +4,11 @@
 #include <memory>
 #include <vector>
 
+#include "sim/check/node_states.h"
 #include "sim/run/group_monitor.h"
 #include "sim/world/world.h"
 
 namespace ordain {
-
-struct InspectedNode;
 
 class Monitor {
  public:
@@ -56,6 +55,8 @@ class Monitor {
   GroupMonitor& listeners(uint16_t group);
   void on_lifecycle(const LifecycleEvent& change);
   bool is_faulty(NodeId node) const;
+  void inspect(const World& world);  // sets `inspected_`
+  void inspect_for_idleness(const World& world);
   std::vector<InspectedNode> hide_faulty(std::vector<InspectedNode> nodes) const;
 
   std::shared_ptr<const Groups> members_;
@@ -65,6 +66,9 @@ class Monitor {
   bool checks_idleness_ = false;
   std::vector<std::pair<uint16_t, size_t>> eventual_;  // the healed ones, by group and index
   std::vector<NodeId> faulty_;                         // the Byzantine servers
+  // These two are kept between steps only for their memory.
+  std::vector<InspectedNode> inspected_;
+  std::vector<const Pending*> messages_;
 };
 
 }  // namespace ordain

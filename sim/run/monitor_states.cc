@@ -9,29 +9,27 @@
 #include "sim/run/monitor.h"
 
 namespace ordain {
-namespace {
 
-std::vector<InspectedNode> inspect_nodes(const World& world) {
-  std::vector<InspectedNode> nodes;
-  nodes.reserve(world.size());
+void Monitor::inspect(const World& world) {
+  inspected_.resize(world.size());
   for (NodeId id(0); id.value < world.size(); ++id.value) {
-    nodes.push_back(
-        inspect_node(world.table(id), world.slot(id), world.is_up(id), world.barrier(id)));
-  }
-  return nodes;
-}
-
-void inspect_for_idleness(const World& world, std::vector<InspectedNode>& nodes) {
-  for (const NodeId server : world.groups().servers())
-    nodes[server.value].damaged = world.is_damaged(server);
-  for (const World::Enabled& event : world.enabled()) {
-    if (event.message == nullptr || !event.from.valid() || event.from == event.node) continue;
-    if (world.group(event.from) == world.group(event.node))
-      nodes[event.from.value].in_flight.push_back(event.message);
+    InspectedNode& node = inspected_[id.value];
+    std::vector<const Payload*> in_flight = std::move(node.in_flight);
+    in_flight.clear();
+    node = inspect_node(world.table(id), world.slot(id), world.is_up(id), world.barrier(id));
+    node.in_flight = std::move(in_flight);
   }
 }
 
-}  // namespace
+void Monitor::inspect_for_idleness(const World& world) {
+  for (const Group& group : world.groups()) {
+    for (NodeId id(group.first); id.value < group.first + group.own_servers(); ++id.value)
+      inspected_[id.value].damaged = world.is_damaged(id);
+  }
+  world.find_group_messages(messages_);
+  for (const Pending* message : messages_)
+    inspected_[message->from.value].in_flight.push_back(&message->payload);
+}
 
 void Monitor::heal(uint16_t group, const std::vector<NodeId>& core) {
   groups_[group].heal(core);
@@ -70,7 +68,8 @@ std::vector<InspectedNode> Monitor::hide_faulty(std::vector<InspectedNode> nodes
 }
 
 void Monitor::diagnose_violations(const World& world) {
-  const std::vector<InspectedNode> nodes = hide_faulty(inspect_nodes(world));
+  inspect(world);
+  const std::vector<InspectedNode> nodes = hide_faulty(inspected_);
   for (size_t i = 0; i < report_.violations().size(); ++i) {
     const Violation& violation = report_.violations()[i];
     if (violation.time != world.now() || !violation.diagnosis.empty()) continue;
@@ -87,9 +86,9 @@ void Monitor::diagnose_violations(const World& world) {
 
 // A node's messages to itself belong to the step that sent them, as in the model checker.
 void Monitor::check_states(const World& world) {
-  std::vector<InspectedNode> nodes = inspect_nodes(world);
-  if (checks_idleness_) inspect_for_idleness(world, nodes);
-  check_states(nodes, world.trace().count() - 1, world.now(), [&] {
+  inspect(world);
+  if (checks_idleness_) inspect_for_idleness(world);
+  check_states(inspected_, world.trace().count() - 1, world.now(), [&] {
     const std::vector<World::Enabled> events = world.enabled();
     return std::any_of(events.begin(), events.end(), [&](const World::Enabled& event) {
       return event.kind == PendingKind::message && event.from == event.node &&
@@ -104,10 +103,11 @@ void Monitor::check_states(const std::vector<InspectedNode>& nodes, uint64_t eve
     return check_states(hide_faulty(nodes), event, time, step_continues);
   for (uint16_t group = 0; group < members_->size(); ++group) {
     report_.speak_for(*members_, group);
-    for (const auto& property : groups_[group].properties()) {
+    for (const size_t i : groups_[group].invariants()) {
+      const std::unique_ptr<Property>& property = groups_[group].properties()[i];
       StateInvariant* invariant = property->as_state_invariant();
-      if (invariant == nullptr) continue;
-      auto* eventual = dynamic_cast<EventualInvariant*>(property.get());
+      if (invariant == nullptr) continue;  // it was switched off
+      EventualInvariant* eventual = property->as_eventual_invariant();
       if (eventual != nullptr && !has_eventual_invariants()) continue;
       const detail::UserCode running("the invariant", *property);
       const auto failure = invariant->evaluate(nodes, (*members_)[group], report_);

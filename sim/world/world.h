@@ -102,6 +102,8 @@ class World {
   };
   // Everything that may happen next, in the order in which it was caused.
   std::vector<Enabled> enabled() const;
+  // The messages among those that travel between two nodes of one group, in the same order.
+  void find_group_messages(std::vector<const Pending*>& out) const;
   // Lets it happen now, whatever else was due before; false if it is not enabled (any more).
   bool apply(uint64_t id);
   // Everything that decides what can happen next, for state hashes: nodes, disks, cuts, and what is

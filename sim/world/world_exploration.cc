@@ -52,6 +52,17 @@ std::vector<World::Enabled> World::enabled() const {
   return out;
 }
 
+void World::find_group_messages(std::vector<const Pending*>& out) const {
+  out.clear();
+  for (uint32_t slot = 0; slot < env_.queue.slots(); ++slot) {
+    const Pending& one = env_.queue[slot];
+    if (one.kind != PendingKind::message || !one.from.valid() || one.from == one.node) continue;
+    if (!is_paused(one.node) && group(one.from) == group(one.node)) out.push_back(&one);
+  }
+  std::sort(out.begin(), out.end(),
+            [](const Pending* a, const Pending* b) { return a->order < b->order; });
+}
+
 bool World::apply(uint64_t id) {
   const auto slot = static_cast<uint32_t>(id & kSlotMask);
   if (slot >= env_.queue.slots()) return false;
