@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/encode.h"
+#include "sim/base/named_counts.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 
@@ -118,15 +119,13 @@ void Registration::note_own_property(std::string_view name) {
 }
 
 void Findings::add(const Findings& more) {
-  for (const auto& [text, runs] : more.inputs) inputs[text] += runs;
+  add_counts(inputs, more.inputs);
   is_exhaustive |= more.is_exhaustive;
-  for (const auto& [name, runs] : more.carried_records) carried_records[name] += runs;
+  add_counts(carried_records, more.carried_records);
   runs_without_liveness_property += more.runs_without_liveness_property;
   runs_ending_in_recovery += more.runs_ending_in_recovery;
   by_type.runs += more.by_type.runs;
-  for (const auto member : kTypeCounts) {
-    for (const auto& [name, times] : more.by_type.*member) (by_type.*member)[name] += times;
-  }
+  for (const auto member : kTypeCounts) add_counts(by_type.*member, more.by_type.*member);
 }
 
 std::map<std::string, uint64_t> Findings::records() const {

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "sim/base/json_writer.h"
+#include "sim/base/named_counts.h"
 #include "sim/check/conclusion/listed_names.h"
 #include "sim/check/conclusion/rules.h"
 #include "sim/core/story_account.h"
@@ -58,16 +59,14 @@ void Evidence::add(const Evidence& more) {
   runs_without_model += more.runs_without_model;
   explored_operations = explored_operations || more.explored_operations;
   runs_with_step_counts += more.runs_with_step_counts;
-  for (const auto member : kStepCounts) {
-    for (const auto& [name, times] : more.*member) (this->*member)[name] += times;
-  }
-  for (const auto& [text, times] : more.known_failures) known_failures[text] += times;
-  for (const auto& [name, times] : more.faults) faults[name] += times;
-  for (const auto& [name, times] : more.fault_kinds) fault_kinds[name] += times;
-  for (const auto& [name, times] : more.operations) operations[name] += times;
-  for (const auto& [name, times] : more.damage) damage[name] += times;
-  for (const auto& [names, times] : more.unhandled) unhandled[names] += times;
-  for (const auto& [servers, times] : more.cluster_sizes) cluster_sizes[servers] += times;
+  for (const auto member : kStepCounts) add_counts(this->*member, more.*member);
+  add_counts(known_failures, more.known_failures);
+  add_counts(faults, more.faults);
+  add_counts(fault_kinds, more.fault_kinds);
+  add_counts(operations, more.operations);
+  add_counts(damage, more.damage);
+  add_counts(unhandled, more.unhandled);
+  add_counts(cluster_sizes, more.cluster_sizes);
 }
 
 std::vector<std::string> Evidence::faults_without_effect() const {

@@ -181,7 +181,7 @@ class Campaign {
 void Campaign::resume(const std::string& head) {
   const auto take_run = [&](Track& track, RunSummary& summary) {
     note_run(track, summary);
-    track.tally.add(std::move(summary));
+    track.tally.add(summary);
   };
   resume_ = open_resume_file(options_.resume, head, tracks_, hashes_, take_run);
   for (Track& track : tracks_) {

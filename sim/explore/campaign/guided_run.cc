@@ -157,7 +157,7 @@ JudgedRun GuidedRun::run(const Guide::Note& note, const Guide::Note& note_skip,
   if (note && result.undecided_cause.gave_up()) {  // keep_fired() then keeps the skipped aims
     for (const auto& [site, value] : skips) note(site, value);
   }
-  summary.evidence.add(occurred);
+  StepKinds::move_evidence(occurred, summary.evidence);
   summary.learned = {order_.index, seed(), result.messages.sent, order_.strategy.plan(),
                      std::move(log_.covered)};
   summary.swarm = scenario_.drawn;

@@ -11,7 +11,7 @@ void repeat(const RunSeries& series, const std::function<Tally&(uint64_t number)
   bool is_done = false;
   const RunSink sink = [&](uint64_t number, SeriesRun&& run) {
     if (series.on_run) series.on_run(number, run);
-    tally_of(number).add(std::move(run.summary));
+    tally_of(number).add(run.summary);
     next = number + 1;
     is_done = series.is_done && series.is_done();
     return !is_done;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/named_counts.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/check/conclusion/account_text.h"
@@ -214,7 +215,7 @@ bool Tally::is_failure(const RunSummary& summary) const {
          (summary.verdict == Verdict::undecided && expect_.verdict != Verdict::undecided);
 }
 
-void Tally::add(RunSummary summary) {
+void Tally::add(const RunSummary& summary) {
   ++outcome_.runs;
   outcome_.span = std::max(outcome_.span, summary.index() + 1);
   outcome_.events += summary.counts.events;
@@ -222,7 +223,7 @@ void Tally::add(RunSummary summary) {
   if (demands_sampled_faults_) ++outcome_.evidence.fault_kinds[kOwnRules];
   if (summary.counts.nodes > 0) ++outcome_.evidence.cluster_sizes[summary.counts.nodes];
   outcome_.verified += summary.verified ? 1 : 0;
-  for (const auto& [name, times] : summary.probes) outcome_.probes[name] += times > 0 ? 1 : 0;
+  add_counts(outcome_.probes, summary.probes, [](uint64_t times) { return times > 0 ? 1U : 0U; });
   if (!summary.divergence.empty()) {
     outcome_.nondeterministic.emplace_back(summary.seed(), summary.divergence);
   }
@@ -241,7 +242,7 @@ void Tally::add(const ScenarioOutcome& block) {
   outcome_.events += block.events;
   outcome_.evidence.add(block.evidence);
   outcome_.verified += block.verified;
-  for (const auto& [name, runs] : block.probes) outcome_.probes[name] += runs;
+  add_counts(outcome_.probes, block.probes);
   for (const auto& differed : block.nondeterministic) {
     outcome_.nondeterministic.push_back(differed);
   }

@@ -16,7 +16,7 @@ class Tally {
   explicit Tally(const Scenario& scenario, Kind kind = Kind::search);
 
   // requires that runs come in the order of their numbers
-  void add(RunSummary summary);
+  void add(const RunSummary& summary);
   // The same for blocks of runs, each added up by itself.
   void add(const ScenarioOutcome& block);
   const ScenarioOutcome& outcome() const { return outcome_; }

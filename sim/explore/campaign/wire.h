@@ -60,7 +60,7 @@ class WireReader {
     std::map<std::string, uint64_t> by_name;
     list([&] {
       std::string name = text();
-      by_name[std::move(name)] = number();
+      by_name.insert_or_assign(by_name.end(), std::move(name), number());
     });
     return by_name;
   }

@@ -32,42 +32,51 @@ void count_picks(World& world, NodeId node, Evidence& out) {
 
 std::set<std::string_view> declared_records(World& world) {
   std::set<std::string_view> out;
+  const NodeTable* previous = nullptr;
   for (NodeId node(0); node.value < world.size(); ++node.value) {
-    for (const std::string_view name : world.table(node).inner_table(node).record_names())
-      out.insert(name);
+    const NodeTable& table = world.table(node).inner_table(node);
+    if (std::exchange(previous, &table) == &table) continue;
+    for (const std::string_view name : table.record_names()) out.insert(name);
   }
   return out;
 }
 
 }  // namespace
 
-uint64_t payload_tag(const Payload& payload) {
-  const MessageType* type = payload.type();
-  if (type == nullptr) return 0;
-  return type->name_of != nullptr ? name_tag(payload.name()) : type->tag;
-}
-
 uint64_t write_tag(const Effect& write) {
   return payload_tag(write.payload) + (uint64_t{write.name} << 8) +
          static_cast<uint8_t>(write.kind);
 }
 
-void StepKinds::count_effects(const EffectList& effects) {
-  const auto count = [](std::vector<CountedType>& types, uint64_t tag, const auto& name) {
-    for (CountedType& known : types) {
-      if (known.tag != tag) continue;
-      ++known.count;
-      return;
-    }
-    types.push_back({tag, 1, std::string(name())});
-  };
+uint32_t StepKinds::TypeCounter::add(uint64_t tag, std::string_view name) {
+  counts_.emplace_back(name, 0);
+  return places_.at(tag) = static_cast<uint32_t>(counts_.size() - 1);
+}
+
+StepKinds::EffectBits StepKinds::count_effects(const EffectList& effects) {
   for (const Fact& fact : effects.facts) {
-    if (!fact.is<CausalStep>()) count(facts_, fact.type->tag, [&] { return fact.type->name; });
+    if (!fact.is<CausalStep>()) facts_.count(fact.type->tag, [&] { return fact.type->name; });
   }
+  EffectBits out;
+  uint64_t previous = 0;
   for (const Effect& effect : effects.effects) {
-    if (!is_write(effect.kind) || effect.kind == EffectKind::flush) continue;
+    if (effect.kind == EffectKind::send)
+      out.sent |= uint64_t{1} << (payload_tag(effect.payload) % 64);
+    if (!is_write(effect.kind)) continue;
+    const uint64_t tag = write_tag(effect);
+    out.written |= uint64_t{1} << (mix64(tag + 3 * std::exchange(previous, tag)) % 64);
+    if (effect.kind == EffectKind::flush) continue;
     const Payload& record = effect.payload;
-    count(writes_, payload_tag(record), [&] { return record ? record.name() : "(truncation)"; });
+    writes_.count(payload_tag(record), [&] { return record ? record.name() : "(truncation)"; });
+  }
+  return out;
+}
+
+// Two types of node may have one name, so the first node of a table stands for its type.
+void StepKinds::tag_nodes(const World& world) {
+  for (uint32_t node = 0; node < world.size(); ++node) {
+    const bool is_first = node == 0 || &world.table(NodeId(node)) != &world.table(NodeId(node - 1));
+    node_tags_.push_back(is_first ? mix64(node + 1) : node_tags_.back());
   }
 }
 
@@ -85,41 +94,24 @@ void StepKinds::note_carried_types(const EffectList& effects) {
 bool StepKinds::is_looking_for_records(World& world, NodeId node) {
   if (!world.groups()[world.groups().of(node)].refuses_misuse) return false;
   if (!unseen_records_) unseen_records_ = declared_records(world);
-  for (const CountedType& written : writes_) unseen_records_->erase(written.name);
+  for (const auto& [name, times] : writes_.counts()) unseen_records_->erase(name);
   for (const std::string_view name : carried_) unseen_records_->erase(name);
   return !unseen_records_->empty();
 }
 
 void StepKinds::on_step(World& world, const HandlerStep& step) {
   if (!world.is_up(step.node)) return;  // a killed node's kernel has answered
-  count_effects(*step.effects);
-  while (node_tags_.size() <= step.node.value) {
-    // Two types of node may have one name, so the first node of a table stands for its type.
-    const auto node = static_cast<uint32_t>(node_tags_.size());
-    const bool is_first = node == 0 || &world.table(NodeId(node)) != &world.table(NodeId(node - 1));
-    node_tags_.push_back(is_first ? mix64(node + 1) : node_tags_.back());
-  }
-  // Sets of bits, so that a loop gives one kind however often it runs.
-  uint64_t sent = 0, written = 0, previous = 0;
+  if (node_tags_.empty()) tag_nodes(world);
+  const EffectBits bits = count_effects(*step.effects);
   const bool is_aimed = listener_ && !world.has_healed();
-  for (const Effect& effect : step.effects->effects) {
-    if (!is_aimed) break;  // the evidence needs only the cause
-    if (effect.kind == EffectKind::send) {
-      sent |= uint64_t{1} << (payload_tag(effect.payload) % 64);
-    } else if (is_write(effect.kind)) {
-      const uint64_t tag = write_tag(effect);
-      written |= uint64_t{1} << (mix64(tag + 3 * std::exchange(previous, tag)) % 64);
-    }
-  }
+  const auto [sent, written] = is_aimed ? bits : EffectBits{};  // the evidence needs only the cause
   const uint64_t cause = step.message != nullptr
                              ? payload_tag(*step.message)
                              : (uint64_t{step.timer} << 8) + static_cast<uint8_t>(step.cause);
   const uint64_t hash = mix64(mix64(node_tags_[step.node.value] + cause) + sent) + written;
-  const auto high = static_cast<uint32_t>(hash >> 32), low = static_cast<uint32_t>(hash);
-  uint32_t place = places_.find(high, low);
+  uint32_t place = places_.find(hash);
   if (place == NumberMap::kNone) {
-    place = static_cast<uint32_t>(kinds_.size());
-    places_.add(high, low, place);
+    place = places_.at(hash) = static_cast<uint32_t>(kinds_.size());
     kinds_.push_back({std::string(step.name()), step.cause, hash, sent != 0});
   }
   CountedKind& kind = kinds_[place];
@@ -173,11 +165,19 @@ Evidence StepKinds::evidence(World& world,
   }
   for (const auto& [name, times] : by_type.messages) out.messages[name] = 1;
   for (const auto& [name, times] : by_type.timers) out.timers[name] = 1;
-  for (const CountedType& type : facts_) by_type.facts[type.name] += type.count;
-  for (const CountedType& type : writes_) by_type.writes[type.name] += type.count;
+  for (const auto& [name, times] : facts_.counts()) by_type.facts[name] += times;
+  for (const auto& [name, times] : writes_.counts()) by_type.writes[name] += times;
   for (const std::string_view name : declared_records(world))
     out.findings.carried_records.emplace(name, carried_.count(name));
   return out;
+}
+
+void StepKinds::move_evidence(Evidence& of_steps, Evidence& of_run) {
+  SIM_ASSERT(of_run.runs_with_step_counts == 0);
+  of_run.runs_with_step_counts = of_steps.runs_with_step_counts;
+  for (const auto member : kStepCounts) of_run.*member = std::move(of_steps.*member);
+  of_run.findings.by_type = std::move(of_steps.findings.by_type);
+  of_run.findings.carried_records = std::move(of_steps.findings.carried_records);
 }
 
 }  // namespace ordain

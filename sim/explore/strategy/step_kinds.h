@@ -40,15 +40,35 @@ class StepKinds final : public StepObserver {
   // Returns which of the world's messages, timers and picks have occurred, and the counts by type.
   // The clients' `disabled_timers` are left out unless they have occurred.
   Evidence evidence(World& world, const std::vector<std::string_view>& disabled_timers) const;
+  // Moves such evidence into that of the whole run, which has none of these counts yet.
+  static void move_evidence(Evidence& of_steps, Evidence& of_run);
 
  private:
-  struct CountedType {
-    uint64_t tag = 0;
-    uint64_t count = 0;
-    std::string name;
+  class TypeCounter {
+   public:
+    template <class Name>
+    void count(uint64_t tag, const Name& name) {
+      uint32_t place = places_.find(tag);
+      if (place == NumberMap::kNone) place = add(tag, name());
+      ++counts_[place].second;
+    }
+    const std::vector<std::pair<std::string, uint64_t>>& counts() const { return counts_; }
+
+   private:
+    uint32_t add(uint64_t tag, std::string_view name);
+
+    NumberMap places_;  // in `counts_`, by tag
+    std::vector<std::pair<std::string, uint64_t>> counts_;
   };
 
-  void count_effects(const EffectList& effects);
+  // The types that a step has sent and written, as sets of bits, so that a loop gives one kind
+  // however often it runs.
+  struct EffectBits {
+    uint64_t sent = 0, written = 0;
+  };
+
+  EffectBits count_effects(const EffectList& effects);
+  void tag_nodes(const World& world);
   bool is_looking_for_records(World& world, NodeId node);
   void note_carried_types(const EffectList& effects);
 
@@ -57,13 +77,17 @@ class StepKinds final : public StepObserver {
   std::vector<CountedKind> kinds_;
   std::vector<uint64_t> node_tags_;  // by node: of its type
   uint64_t steps_ = 0;
-  std::vector<CountedType> facts_, writes_;  // so few that a linear search is the fastest
+  TypeCounter facts_, writes_;
   std::set<std::string_view> carried_;
   std::optional<std::set<std::string_view>> unseen_records_;
 };
 
 // Is equal for two messages or records of the same type.
-uint64_t payload_tag(const Payload& payload);
+inline uint64_t payload_tag(const Payload& payload) {
+  const MessageType* type = payload.type();
+  if (type == nullptr) return 0;
+  return type->name_of != nullptr ? name_tag(payload.name()) : type->tag;
+}
 // Is equal for two writes of the same operation, area and type.
 uint64_t write_tag(const Effect& write);
 
