@@ -151,6 +151,7 @@ class Pool {
   std::set<uint32_t> online_;               // the numbers that were lost with an unchecked history
   std::map<uint32_t, int> kills_;           // by number
   uint32_t asked_ = 0;                      // how many results are known not to be the last
+  size_t gathered_ = 0;                     // the bytes that listen() has read last
 };
 
 uint32_t Pool::wanted() const {
@@ -271,10 +272,13 @@ void Pool::listen() {
     if (worker.pid > 0) waits.push_back({worker.answers, POLLIN, 0});
   }
   if (poll(waits.data(), waits.size(), kPatience) <= 0) return;
-  // Waking for each answer of a short run would cost a tenth as much as the run.
-  constexpr uint32_t kManyLeft = 64;
-  constexpr useconds_t kGatheringTime = 1000;
-  if (shared_->next + kManyLeft < tasks_.count) usleep(kGatheringTime);
+  // Waking for each answer of a short run would cost a tenth as much as the run, so answers gather
+  // in the pipes, unless a worker ends. A pipe of 64 kB must not fill up meanwhile.
+  constexpr size_t kFewBytes = 16'384;
+  constexpr int kShortGatheringMs = 1, kLongGatheringMs = 8;
+  for (pollfd& wait : waits) wait.events = 0;
+  poll(waits.data(), waits.size(),
+       std::exchange(gathered_, 0) < kFewBytes ? kLongGatheringMs : kShortGatheringMs);
   for (Worker& worker : workers_) {
     if (worker.pid > 0) receive(worker);
   }
@@ -290,6 +294,7 @@ void Pool::receive(Worker& worker) {
     }
     if (got == 0) return bury(worker);
     worker.received.append(buffer, static_cast<size_t>(got));
+    gathered_ += static_cast<size_t>(got);
   }
   take_answers(worker);
 }
