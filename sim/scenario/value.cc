@@ -89,14 +89,16 @@ Value&& Value::with(std::string_view key, Value value) && {
 
 const Value* Value::at_pointer(std::string_view pointer) const {
   const Value* at = this;
-  for (const std::string& step : pointer_steps(pointer)) {
+  while (at != nullptr && pointer.starts_with('/')) {
+    const std::string_view escaped = pointer.substr(0, pointer.find('/', 1));
+    pointer.remove_prefix(escaped.size());
     if (at->is(Kind::object)) {
-      at = at->find(step);
+      const bool is_plain = escaped.find('~') == escaped.npos;
+      at = is_plain ? at->find(escaped.substr(1)) : at->find(pointer_steps(escaped).front());
     } else {
-      const std::optional<uint64_t> index = parse_u64(step);
+      const std::optional<uint64_t> index = parse_u64(escaped.substr(1));
       at = at->is(Kind::array) && index && *index < at->items.size() ? &at->items[*index] : nullptr;
     }
-    if (at == nullptr) return nullptr;
   }
   return at;
 }
