@@ -15,13 +15,9 @@ uint64_t term_of_state(NodeId node, const FactType* kind) {
   return kind == nullptr ? 0 : mix64(kind->tag + node.value);
 }
 
-std::vector<std::pair<NodeId, std::string_view>> last_facts(
-    const std::vector<const FactType*>& state) {
-  std::vector<std::pair<NodeId, std::string_view>> out;
-  for (NodeId node(0); node.value < state.size(); ++node.value) {
-    if (state[node.value] != nullptr) out.emplace_back(node, state[node.value]->name);
-  }
-  return out;
+bool has_earlier_name(const std::pair<NodeId, const FactType*>& a,
+                      const std::pair<NodeId, const FactType*>& b) {
+  return std::pair(a.first, a.second->name) < std::pair(b.first, b.second->name);
 }
 
 }  // namespace
@@ -36,8 +32,10 @@ void LivelockDetector::on_fact(const FactEvent& event) {
   if (event.fact.is<CausalStep>()) return;
   last_fact_ = event.time;
   if (event.fact.is_progress()) on_progress();
-  if (event.node.value >= now_.size()) now_.resize(event.node.value + 1);
-  const FactType* before = std::exchange(now_[event.node.value], event.fact.type);
+  auto own = std::partition_point(now_.begin(), now_.end(),
+                                  [&](const auto& entry) { return entry.first < event.node; });
+  if (own == now_.end() || own->first != event.node) own = now_.emplace(own, event.node, nullptr);
+  const FactType* before = std::exchange(own->second, event.fact.type);
   const uint64_t change =
       term_of_state(event.node, event.fact.type) - term_of_state(event.node, before);
   if (change == 0) return;  // still the same state
@@ -60,7 +58,9 @@ std::string LivelockDetector::describe() const { return describe_at(last_fact_);
 const LivelockDetector::Visits* LivelockDetector::recurring(Time now) const {
   const auto most =
       std::max_element(visits_.begin(), visits_.end(), [](const Visits& a, const Visits& b) {
-        return a.count != b.count ? a.count < b.count : last_facts(b.state) < last_facts(a.state);
+        if (a.count != b.count) return a.count < b.count;
+        return std::lexicographical_compare(b.state.begin(), b.state.end(), a.state.begin(),
+                                            a.state.end(), has_earlier_name);
       });
   if (most == visits_.end() || most->count <= kOften) return nullptr;
   const Visits& visits = *most;
@@ -79,8 +79,8 @@ std::string LivelockDetector::describe_at(Time now) const {
   if (most == nullptr) return "";
   const Visits& visits = *most;
   std::vector<std::string> nodes;
-  for (const auto& [node, kind] : last_facts(visits.state)) {
-    nodes.push_back(name_of(node) + " " + std::string(kind));
+  for (const auto& [node, kind] : visits.state) {
+    nodes.push_back(name_of(node) + " " + std::string(kind->name));
   }
   return std::string("livelock: the same facts (").append(join(nodes, ", ")) + ") recurred " +
          std::to_string(visits.count - 1) + " times in " +

@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "sim/base/number_map.h"
@@ -37,7 +38,7 @@ class LivelockDetector {
   // A run may report without end: beyond so many states none is a cycle worth telling.
   static constexpr size_t kStates = 4096;
 
-  using State = std::vector<const FactType*>;  // by node: of its last fact, or null
+  using State = std::vector<std::pair<NodeId, const FactType*>>;  // each node's last fact
   struct Visits {
     uint64_t count = 0;
     Time first, last;
@@ -47,7 +48,7 @@ class LivelockDetector {
   // Returns the state of the livelock, or null if there is none.
   const Visits* recurring(Time now) const;
 
-  State now_;
+  State now_;          // by node
   uint64_t hash_ = 0;  // of `now_`: a sum over the nodes, so that a fact changes only one term
   Time last_fact_;
   std::vector<Visits> visits_;

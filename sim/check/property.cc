@@ -50,10 +50,8 @@ void Report::add(Violation violation, std::string_view signature) {
 }
 
 uint64_t& Report::count_of_probe(std::string_view name) {
-  for (auto& [known, times] : probes_) {
-    if (known == name) return times;
-  }
-  return probes_.emplace_back(name, 0).second;
+  const auto known = probes_.find(name);
+  return known != probes_.end() ? known->second : probes_[std::string(name)];
 }
 
 std::map<std::string, uint64_t> Report::probes() const { return {probes_.begin(), probes_.end()}; }

@@ -155,7 +155,7 @@ class Report {
   const Groups* groups_ = nullptr;
   uint16_t group_ = 0;
   std::vector<Violation> violations_;
-  std::vector<std::pair<std::string, uint64_t>> probes_;     // few, and their lengths mostly differ
+  std::map<std::string, uint64_t, std::less<>> probes_;
   std::map<std::string, Undecided, std::less<>> undecided_;  // by property
   std::vector<VerdictReason> objections_;
   std::map<std::string, uint64_t> known_failures_, inputs_;
