@@ -7,6 +7,7 @@
 #include "sim/scenario/settings.h"
 #include "sim/scenario/site_name.h"
 #include "sim/scenario/swarm/disabled_timers.h"
+#include "sim/scenario/swarm/drawn_reader.h"
 #include "sim/scenario/swarm/variants.h"
 
 namespace ordain {
@@ -54,9 +55,7 @@ void note_settings(const std::vector<std::string>& settings, Scenario& scenario)
 
 PreparedRun with_settings(const Scenario& drawn, const std::vector<std::string>& settings,
                           const Registry& registry) {
-  Value tree = drawn.tree;
-  apply_settings(tree, settings);
-  return prepare_run(read_scenario(std::move(tree), drawn.source, registry), registry, drawn.seed);
+  return prepare_run(DrawnReader::read_again(drawn, registry, settings), registry, drawn.seed);
 }
 
 }  // namespace

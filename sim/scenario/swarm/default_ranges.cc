@@ -7,6 +7,7 @@
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/settings.h"
 #include "sim/scenario/swarm/cluster_size.h"
+#include "sim/scenario/swarm/drawn_reader.h"
 #include "sim/scenario/swarm/varied_settings.h"
 #include "sim/scenario/swarm_ranges.h"
 
@@ -348,7 +349,7 @@ bool keeps_tolerance(const Scenario& drawn, const std::vector<std::string>& sett
   CommonTolerance before, after;
   before.restrict_to(drawn, registry);
   try {
-    after.restrict_to(read_scenario(drawn.tree, drawn.source, registry, settings), registry);
+    after.restrict_to(DrawnReader::read_again(drawn, registry, settings), registry);
   } catch (const InputError&) {  // a rule names another client, or a mutant needs other ones
     return false;
   }

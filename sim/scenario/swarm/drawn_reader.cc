@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/assert.h"
 #include "sim/fault/message_fault.h"
 #include "sim/scenario/swarm/sampled_overrides.h"
 #include "sim/scenario/swarm_ranges.h"
@@ -9,18 +10,19 @@
 namespace ordain {
 namespace {
 
-// Whether a range can change the rules themselves, or what their words mean.
+// Whether a setting can change the rules themselves, or what their words mean.
+bool affects_rules(std::string_view pointer) {
+  const std::string_view top = pointer.substr(0, pointer.find('/', 1));
+  if (top == "/groups")
+    return !pointer.ends_with("/nodes") && pointer.find("/config/") == pointer.npos;
+  if (top == "/swarm") return pointer != "/swarm/chance";
+  return top == "/protocol" || top == "/regions" || top == "/fault_semantics";
+}
+
 bool ranges_affect_rules(const Value& ranges) {
-  const auto affects = [](std::string_view pointer) {
-    const std::string_view top = pointer.substr(0, pointer.find('/', 1));
-    if (top == "/groups")
-      return !pointer.ends_with("/nodes") && pointer.find("/config/") == pointer.npos;
-    if (top == "/swarm") return pointer != "/swarm/chance";
-    return top == "/protocol" || top == "/regions" || top == "/fault_semantics";
-  };
   for (size_t i = 0; i < ranges.keys.size(); ++i) {
     const std::vector<std::string> pointers = range_pointers(ranges.keys[i].name, ranges.items[i]);
-    if (std::any_of(pointers.begin(), pointers.end(), affects)) return true;
+    if (std::any_of(pointers.begin(), pointers.end(), affects_rules)) return true;
   }
   return false;
 }
@@ -41,17 +43,33 @@ Value object_without(const Value& object, const Predicate& is_left_out) {
 }  // namespace
 
 DrawnReader::DrawnReader(const Scenario& scenario, const Registry& registry)
+    : DrawnReader(scenario, registry,
+                  !ranges_affect_rules(*scenario.tree.at_pointer("/swarm/config"))) {
+  if (samples_before_overrides(rest_)) rest_.set("overrides", Value::object());
+}
+
+Scenario DrawnReader::read_again(const Scenario& drawn, const Registry& registry,
+                                 const std::vector<std::string>& settings) {
+  SIM_ASSERT(!has_ranges(drawn.tree));
+  const auto affects = [](std::string_view setting) {
+    return affects_rules(setting.substr(0, setting.find('=')));
+  };
+  if (drawn.swarm.rules.empty() || std::any_of(settings.begin(), settings.end(), affects))
+    return read_scenario(drawn.tree, drawn.source, registry, settings);
+  return DrawnReader(drawn, registry, true).read(settings);
+}
+
+DrawnReader::DrawnReader(const Scenario& scenario, const Registry& registry, bool may_keep_rules)
     : scenario_(scenario),
       registry_(registry),
       rest_(object_without(scenario.tree, [](const std::string& key) { return key == "swarm"; })) {
-  if (samples_before_overrides(rest_)) rest_.set("overrides", Value::object());
   const Value& written = *scenario.tree.find("swarm");
   Value& swarm = *rest_.find("swarm") = object_without(
       written, [](const std::string& key) { return key == "config" || key == "faults"; });
   swarm.erase("config");
   const Value* rules = written.find("faults");
   if (rules == nullptr) return;
-  const bool keeps = !ranges_affect_rules(*written.find("config")) && !scenario.rules().are_old() &&
+  const bool keeps = may_keep_rules && !scenario.rules().are_old() &&
                      rules->items.size() == scenario.swarm.rules.size();
   Value& rest = *swarm.find("faults") = Value::array();
   for (size_t i = 0; i < rules->items.size(); ++i) {

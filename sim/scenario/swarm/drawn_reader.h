@@ -19,7 +19,12 @@ class DrawnReader {
   // Equals read_scenario() of the scenario's tree without its ranges. Throws InputError.
   Scenario read(const std::vector<std::string>& settings) const;
 
+  // Equals read_scenario() of a drawn scenario's tree with further settings. Throws InputError.
+  static Scenario read_again(const Scenario& drawn, const Registry& registry,
+                             const std::vector<std::string>& settings);
+
  private:
+  DrawnReader(const Scenario& scenario, const Registry& registry, bool may_keep_rules);
   bool can_keep(const FaultRule& rule);
   bool can_keep(NodeId node);
 

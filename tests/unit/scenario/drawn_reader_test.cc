@@ -30,6 +30,17 @@ TEST(DrawnReader, GivesTheRunThatReadingTheWholeTreeGives) {
         << setting;
   }
   EXPECT_THROW(reader.read({"/nodes=2"}), InputError) << "it has no n3";
+
+  const Scenario drawn = reader.read({"/nodes=5"});
+  for (const char* setting :
+       {"/clients/count=1", "/network/delay=3ms", "/swarm/faults/3/for=90ms"}) {
+    const Scenario fast = DrawnReader::read_again(drawn, builtin_registry(), {setting});
+    const Scenario slow = read_scenario(drawn.tree, "drawn.json", builtin_registry(), {setting});
+    EXPECT_EQ(write_scenario(fast.tree), write_scenario(slow.tree));
+    EXPECT_EQ(run(make_run_spec(fast, builtin_registry()), 1).digest,
+              run(make_run_spec(slow, builtin_registry()), 1).digest)
+        << setting;
+  }
 }
 
 }  // namespace
