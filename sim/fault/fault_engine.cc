@@ -30,6 +30,7 @@ void FaultEngine::reset(std::vector<FaultRule> rules) {
     if (trigger.fact.type != nullptr && !trigger.needs_arming)
       fact_rules_.emplace_back(trigger.fact.type, place);
   }
+  note_awaited_facts();
   std::sort(places_.begin(), places_.end());
   states_.assign(rules_.size(), State{});
   stopped_ = false;
@@ -101,6 +102,7 @@ std::optional<Strike> FaultEngine::arm(uint32_t id, Time now, const Choices& cho
     const auto is_earlier = [&](const auto& row) { return row.second <= place; };
     fact_rules_.emplace(std::partition_point(fact_rules_.begin(), fact_rules_.end(), is_earlier),
                         trigger.fact.type, place);
+    note_awaited_facts();
   }
   if (!was_off || trigger.kind == TriggerKind::fact) return std::nullopt;
   return schedule(place, now, choices);
@@ -122,6 +124,14 @@ void FaultEngine::on_fact(const FactEvent& event, NodeId reporter, const Choices
   if (out.empty()) return;
   std::erase_if(fact_rules_,
                 [&](const auto& row) { return row.first != nullptr && is_spent(row.second); });
+  note_awaited_facts();
+}
+
+void FaultEngine::note_awaited_facts() {
+  awaited_bits_ = 0;
+  for (const auto& [type, place] : fact_rules_) {
+    if (type != nullptr) awaited_bits_ |= uint64_t{1} << (type->tag % 64);
+  }
 }
 
 std::optional<Strike> FaultEngine::on_match(uint32_t place, Time now, NodeId reporter,

@@ -52,6 +52,8 @@ class FaultEngine {
     return !rules_[place].trigger.needs_arming && exhausted(place);
   }
   bool watches_facts() const { return !fact_rules_.empty(); }
+  // Returns false if no fact of this type can set off a strike.
+  bool awaits(const FactType* type) const { return (awaited_bits_ >> (type->tag % 64) & 1) != 0; }
   // A recurring rule has struck: when it does so next, if it does.
   bool next(StrikeId struck, Time now, const Choices& choices, Strike& out);
   // How long this strike lasts before it is undone; 0: for good.
@@ -66,12 +68,14 @@ class FaultEngine {
   };
   uint32_t place_of(uint32_t id) const;
   bool exhausted(uint32_t place) const;
+  void note_awaited_facts();
   Strike schedule(uint32_t place, Time from, const Choices& choices);
 
   std::vector<FaultRule> rules_;
   std::vector<State> states_;
   std::vector<std::pair<uint32_t, uint32_t>> places_;             // (id, place), by id
   std::vector<std::pair<const FactType*, uint32_t>> fact_rules_;  // (trigger's type, place)
+  uint64_t awaited_bits_ = 0;  // one for the tag of each type in `fact_rules_`
   bool stopped_ = false;
   bool has_crash_points_ = false;
 };

@@ -45,7 +45,7 @@ void replace_unaffected(const World& world, const Action& action, StrikeId id, N
   const bool changes_other = has_two_ends && is_sampled(*action.other());
   const Target& target = changes_other ? *action.other() : *action.target();
   if (!is_sampled(target)) return;
-  const std::vector<NodeId> first = sampled.target()->nodes;
+  const std::vector<NodeId>& first = sampled.target()->nodes;
   const auto is_affected = [&](NodeId node) {
     return is_worth_sampling(action, world.condition(node));
   };
@@ -62,8 +62,8 @@ void replace_unaffected(const World& world, const Action& action, StrikeId id, N
 
 }  // namespace
 
-ClusterView view_for_target(const World& world, const Target& target, StrikeId id,
-                            NodeId reporter) {
+const ClusterView& view_for_target(const World& world, const Target& target, StrikeId id,
+                                   NodeId reporter) {
   const bool anywhere = target.kind == TargetKind::crashed || target.kind == TargetKind::paused ||
                         target.kind == TargetKind::all || target.kind == TargetKind::any_client ||
                         (!target.within.empty() &&

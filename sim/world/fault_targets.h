@@ -8,7 +8,8 @@ namespace ordain {
 class World;
 
 // Returns the view of the group in which the target is chosen.
-ClusterView view_for_target(const World& world, const Target& target, StrikeId id, NodeId reporter);
+const ClusterView& view_for_target(const World& world, const Target& target, StrikeId id,
+                                   NodeId reporter);
 // Returns the target's nodes, with all others of their machines.
 std::vector<NodeId> nodes_of_target(const World& world, const Target& target, StrikeId id,
                                     NodeId reporter, uint64_t set = kFirstSet);

@@ -132,7 +132,8 @@ class World {
   void notify(NodeId node, Payload message);
   // The action as it would strike now: everything that was left to the moment is named.
   Action drawn(const Action& action, StrikeId id, NodeId reporter = kNoNode) const;
-  ClusterView view(uint16_t group, NodeId reporter = kNoNode) const;
+  // The reference is valid until the next call.
+  const ClusterView& view(uint16_t group, NodeId reporter = kNoNode) const;
 
   // --- the operations of an observer
   WorldObserver& observer();  // requires a story
@@ -355,7 +356,8 @@ class World {
   std::shared_ptr<detail::MessageFaults> message_faults_;
   std::shared_ptr<WorldObserver> observer_;
 
-  EffectList effects_;  // of the handler at work
+  mutable ClusterView view_;  // each fault needs several, which reuse its memory
+  EffectList effects_;        // of the handler at work
   Observations observations_;
   std::vector<Effect>* write_log_ = nullptr;
   std::map<std::string, Bytes> outputs_;

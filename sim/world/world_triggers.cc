@@ -146,6 +146,7 @@ std::optional<Strike> World::count_match(uint32_t place, NodeId reporter) {
 }
 
 void World::match_fact(const FactEvent& fact, bool led_before) {
+  if (!observer_ && !faults_.awaits(fact.fact.type)) return;
   std::optional<WorldEvent> event;
   std::function<bool(const FaultRule&)> admits;
   if (observer_) {

@@ -21,10 +21,12 @@ NodeCondition World::condition(NodeId node) const {
 }
 
 // The world as one of its groups sees it, or all of them together.
-ClusterView World::view(uint16_t group, NodeId reporter) const {
-  ClusterView out;
+const ClusterView& World::view(uint16_t group, NodeId reporter) const {
+  ClusterView& out = view_;
   out.nodes = population_.size();
-  for (auto* nodes : {&out.everybody, &out.servers, &out.clients}) nodes->reserve(out.nodes);
+  for (auto* nodes : {&out.everybody, &out.servers, &out.clients, &out.leaders}) nodes->clear();
+  out.leader = kNoNode;
+  out.leader_share = {};
   for (uint16_t g = 0; g < groups().size(); ++g) {
     const Group& members = groups()[g];
     for (uint32_t i = 0; i < members.own_servers(); ++i) {

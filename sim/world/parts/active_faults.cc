@@ -8,7 +8,9 @@
 
 namespace ordain::detail {
 
-uint32_t ActiveFaults::add(StruckFault fault) {
+uint32_t ActiveFaults::add(StruckFault&& fault) {
+  constexpr size_t kUsualFaults = 64;  // a record is large, and costly to move
+  if (faults_.empty()) faults_.reserve(kUsualFaults);
   faults_.push_back(std::move(fault));
   has_ended_.push_back(false);
   return static_cast<uint32_t>(faults_.size() - 1);

@@ -13,7 +13,7 @@ class ActiveFaults {
   const std::vector<StruckFault>& all() const { return faults_; }
   StruckFault& operator[](uint32_t index) { return faults_[index]; }
   // Returns the index, and invalidates references to other faults.
-  uint32_t add(StruckFault fault);
+  uint32_t add(StruckFault&& fault);
 
   void schedule_end(Environment& env, uint32_t index) const;
   static uint32_t index_of(const Pending& end) { return static_cast<uint32_t>(end.number >> 32); }
