@@ -31,8 +31,12 @@ bool matches(const std::vector<NodeId>& nodes, NodeId node) {
   return nodes.empty() || std::find(nodes.begin(), nodes.end(), node) != nodes.end();
 }
 
-bool covers(const LinkRule& rule, NodeId from, NodeId to) {
-  return matches(rule.from, from) && matches(rule.to, to);
+uint64_t bit_of_node(NodeId node) { return uint64_t{1} << (node.value % 64); }
+
+uint64_t bits_of_end(const std::vector<NodeId>& nodes) {
+  uint64_t out = nodes.empty() ? ~uint64_t{0} : 0;
+  for (const NodeId node : nodes) out |= bit_of_node(node);
+  return out;
 }
 
 bool changes_timing(const LinkRule& rule) {
@@ -64,6 +68,10 @@ void Network::set_ports(Ports ports) {
 
 void Network::look_for_rules() {
   combined_rules_ = 0;
+  end_bits_.clear();
+  for (const LinkRule& rule : config_.links)
+    end_bits_.push_back({bits_of_end(rule.from), bits_of_end(rule.to)});
+
   default_is_plain_ = !watched_ && config_.links.empty() && is_plain(config_.all) && ports_.empty();
   const auto is_limited = [](const LinkRule& rule) { return rule.config.bandwidth != 0; };
   limits_bandwidth_ = config_.all.bandwidth != 0 || !ports_.empty() ||
@@ -115,10 +123,17 @@ void Network::remove_rules(uint64_t id) {
   look_for_rules();
 }
 
+inline bool Network::covers(size_t rule, NodeId from, NodeId to) const {
+  const EndBits& ends = end_bits_[rule];
+  if ((ends.from & bit_of_node(from)) == 0 || (ends.to & bit_of_node(to)) == 0) return false;
+  return nodes_ <= 64 ||
+         (matches(config_.links[rule].from, from) && matches(config_.links[rule].to, to));
+}
+
 const LinkConfig& Network::link(NodeId from, NodeId to) const {
   for (size_t i = config_.links.size(); i-- > 0;) {
+    if (!covers(i, from, to)) continue;
     const LinkRule& rule = config_.links[i];
-    if (!covers(rule, from, to)) continue;
     return rule.settings == kEverySetting ? rule.config : combined(from, to, i);
   }
   return config_.all;
@@ -131,13 +146,13 @@ const LinkConfig& Network::combined(NodeId from, NodeId to, size_t top) const {
   uint64_t used = 0;
   if (top < 64) {
     used = uint64_t{1} << top;
-    for (size_t i = 0; i < top; ++i) used |= uint64_t{covers(rules[i], from, to)} << i;
+    for (size_t i = 0; i < top; ++i) used |= uint64_t{covers(i, from, to)} << i;
     if (used == combined_rules_) return combined_;
   }
   combined_rules_ = used;
   combined_ = config_.all;
   for (size_t i = 0; i <= top; ++i) {
-    if (covers(rules[i], from, to)) copy_settings(rules[i].config, rules[i].settings, combined_);
+    if (covers(i, from, to)) copy_settings(rules[i].config, rules[i].settings, combined_);
   }
   return combined_;
 }

@@ -97,7 +97,13 @@ class Network {
   void set_ports(Ports ports);
 
  private:
+  // A rule's senders and receivers, with a bit for each node's number modulo 64.
+  struct EndBits {
+    uint64_t from = 0, to = 0;
+  };
+
   void look_for_rules();
+  bool covers(size_t rule, NodeId from, NodeId to) const;
   const LinkConfig& combined(NodeId from, NodeId to, size_t top) const;
   void unusual_fate(const LinkConfig& link, NodeId from, NodeId to, uint64_t bits, Time now,
                     const Choices& choices, Fate& fate);
@@ -108,6 +114,8 @@ class Network {
 
   uint32_t nodes_ = 0;
   NetworkConfig config_;
+  std::vector<EndBits> end_bits_;  // by rule
+
   bool default_is_plain_ = true;  // no loss, duplication, ... in config_.all, no rules and ports
   bool watched_ = false;
   bool limits_bandwidth_ = false;
