@@ -4,6 +4,9 @@ set(event_loop sim_core sim_net sim_disk sim_world protocols_kv protocols_raft)
 # Of the copies of a template or an inline function, the linker keeps the first. These layers'
 # objects become link options, which precede the less optimised libraries.
 set(ordain_linked_first "")
+# A user's project is there to fuzz, so the archive that it links gets optimised copies of these
+# layers. Optimising them in the program too would delay a newcomer's first run.
+set(ordain_optimised_in_archive "")
 
 if(ordain_release)
   ordain_layer_part(sim_export sim_run sim/run/export)
@@ -23,12 +26,15 @@ if(ordain_release)
   endif()
 elseif(CMAKE_BUILD_TYPE MATCHES "^(Quick|First)$")
   ordain_own_options(-O1 sim_base)  # xxHash 0.8.2 forces inlining that GCC cannot do at -Og
+  set(optimised ${event_loop} sim_clock sim_machine sim_fault sim_story sim_run)
+  set(ordain_optimised_in_archive sim_platform sim_check sim_scenario sim_explore)
   if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
-    set(optimised ${event_loop} sim_clock sim_machine sim_fault sim_story sim_run)
     ordain_own_options(-O1 ${optimised})
     set(ordain_linked_first sim_base ${optimised})
     set(templates ${CMAKE_CURRENT_LIST_DIR}/optimised_templates.cc)
     target_sources(sim_base PRIVATE ${templates})
     set_property(SOURCE ${templates} PROPERTY SKIP_UNITY_BUILD_INCLUSION ON)
+  else()
+    list(PREPEND ordain_optimised_in_archive ${optimised})
   endif()
 endif()
