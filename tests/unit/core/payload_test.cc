@@ -89,6 +89,16 @@ TEST(Payload, WeighsWhatItCarries) {
   EXPECT_EQ(Payload::make(Parcel{{parcel}}).bytes(), 8 + 8 + parcel.bytes());
 }
 
+TEST(Payload, HasTheSameHashAndWeightIfTheyAreComputedLater) {
+  const auto make = [] {
+    return Payload::make(Parcel{{Payload::make(Small{7, true}), Payload()}});
+  };
+  const Payload eager = make();
+  const detail::LazyHashes lazy;
+  EXPECT_EQ(make().hash(), eager.hash());
+  EXPECT_EQ(make().bytes(), eager.bytes());
+}
+
 TEST(Payload, CopiesShareOneBodyWhichEndsWithTheLast) {
   {
     Payload first = Payload::make(Counted(5));

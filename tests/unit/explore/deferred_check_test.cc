@@ -24,7 +24,8 @@ using check::lin::DeferredCheck;
 
 BOOST_DEFINE_ENUM_CLASS(Ending, nothing, throws, crashes, hangs, loses_process, exceeds_budget,
                         storms)
-BOOST_DEFINE_ENUM_CLASS(Flaw, none, stale_read, stale_read_once, unknown_call, second_outcome)
+BOOST_DEFINE_ENUM_CLASS(Flaw, none, stale_read, stale_read_once, unknown_call, second_outcome,
+                        varying_note)
 BOOST_DEFINE_ENUM_CLASS(ReaderTimer, act)
 BOOST_DEFINE_ENUM_CLASS(ReaderPick, is_flawed)
 
@@ -38,11 +39,23 @@ BOOST_DESCRIBE_STRUCT(Echo, (), ())
 
 volatile uint64_t runs_begun = 0;  // in this process
 
+// Nothing reads its number, so only a digest depends on it.
+struct Note {
+  static inline uint64_t encodings = 0;
+  uint64_t number = 0;
+
+  void encode(Encoder& out) const {
+    ++encodings;
+    out.word(number);
+  }
+  void write_json(JsonWriter& out) const { ordain::write_json(out, number); }
+};
+
 // Writes a register and reads it, with a flaw in half of the runs. Then it ends as it is told to.
 struct Reader {
   using Ctx = Context<Reader>;
   using Config = ReaderConfig;
-  using Messages = std::variant<Echo>;
+  using Messages = std::variant<Echo, Note>;
   using Timer = ReaderTimer;
   using Pick = ReaderPick;
 
@@ -52,7 +65,9 @@ struct Reader {
   static void on_start(Ctx& ctx) {
     runs_begun = runs_begun + 1;
     ctx.set_timer(Timer::act, milliseconds(1));
+    ctx.send(ctx.self(), Note{ctx.config().flaw == Flaw::varying_note ? runs_begun + 0 : 0});
   }
+  static void on(const Note& /*note*/, NodeId /*from*/, Ctx& /*ctx*/) {}
   static void on(const Echo& echo, NodeId from, Ctx& ctx) {
     ctx.send(from, echo);
     ctx.send(from, echo);
@@ -241,6 +256,28 @@ RunSummary first_run(const std::string& config) {
 TEST(DeferredCheck, APassingRunIsMadeOnce) {
   EXPECT_EQ(first_run("").verdict, Verdict::pass);
   EXPECT_EQ(runs_begun + 0, 1U);
+}
+
+TEST(DeferredCheck, APassingRunEncodesNoMessage) {
+  Note::encodings = 0;
+  EXPECT_EQ(first_run("").verdict, Verdict::pass);
+  EXPECT_EQ(Note::encodings, 0U);
+}
+
+TEST(DeferredCheck, AFailingRunGetsTheDigestOfItsSeed) {
+  const std::string config = R"("ending": "throws")";
+  const RunSummary summary = first_run(config);
+  EXPECT_EQ(summary.verdict, Verdict::violation);
+  EXPECT_TRUE(summary.verified);
+  const Registry registry = reader_registry();
+  EXPECT_EQ(summary.digest,
+            run(make_run_spec(reader_scenario(config, registry), registry), 1).digest);
+}
+
+TEST(DeferredCheck, AFailureWhoseMessagesVaryIsNondeterminism) {
+  const RunSummary summary = first_run(R"("flaw": "varying_note", "ending": "throws")");
+  EXPECT_EQ(summary.verdict, Verdict::violation);
+  EXPECT_NE(summary.divergence, "");
 }
 
 TEST(DeferredCheck, AFailureThatDoesNotRepeatIsNondeterminism) {

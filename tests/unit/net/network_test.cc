@@ -126,6 +126,17 @@ TEST(Delay, ChangesOverTimeAndBackLeavingLaterMessagesTheirs) {
   }
 }
 
+TEST(Delay, ARuleTellsApartTheNodesOfALargeCluster) {
+  const NodeId n64(64), n65(65);
+  const LinkConfig slow = with_delay(Distribution::constant(seconds(1)));
+  Network network;
+  network.reset(66, config_of(plain_link()));
+  network.add_rule({{n0}, {n65}, slow, 77});
+  EXPECT_EQ(network.link(n0, n65), slow);
+  EXPECT_EQ(network.link(n0, n1), plain_link());
+  EXPECT_EQ(network.link(n64, n65), plain_link());
+}
+
 TEST(Delay, AnOverrideDelaysOneMessageAlone) {
   Choices choices(1);
   const Site third{Stream::link, static_cast<uint8_t>(LinkAspect::delay), 0, 1, 3};
