@@ -20,10 +20,10 @@ size_t show_events(Trace& trace, size_t seen, const Scenario& sampled, const Run
   }
   if (!watch.keep_trace) guide != nullptr ? guide->forget() : trace.forget_events();
   if (events.size() <= kMostKeptEvents) return events.size();
-  throw InputError("--trace", Problem{"", "the run has too many events to keep",
-                                      "at most " + std::to_string(kMostKeptEvents) +
-                                          "; shorten its duration with --set /duration=...",
-                                      ""});
+  throw InputError(sampled.source, Problem{"", "the run has too many events to keep",
+                                           "at most " + std::to_string(kMostKeptEvents) +
+                                               "; shorten its duration with --set /duration=...",
+                                           ""});
 }
 
 RunSpec& with_observers(RunSpec& spec, Activity& activity) {
