@@ -18,6 +18,7 @@
 #include "sim/platform/disposable_child.h"
 #include "sim/platform/platform.h"
 #include "sim/platform/sanitizer_error.h"
+#include "sim/platform/team.h"
 
 namespace ordain::platform {
 namespace {
@@ -62,6 +63,7 @@ struct ChildAhead::Shared {
 };
 
 ChildAhead::ChildAhead() {
+  Team::dismiss_all();
   const std::array<int, 2> pipe = make_pipe();
   void* memory =
       ::mmap(nullptr, sizeof(Shared), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
