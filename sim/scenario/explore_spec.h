@@ -14,8 +14,7 @@ namespace ordain {
 
 BOOST_DEFINE_ENUM_CLASS(SearchOrder, breadth_first, depth_first)
 
-// Which schedules need not be looked at, as others show the same (see model-checking.md).
-//   idle_deliveries  messages that would change nothing where they arrive: they stay under way
+// Saved files may have either value. Every search skips idle deliveries (global_model.h).
 BOOST_DEFINE_ENUM_CLASS(Reduction, none, idle_deliveries)
 
 // At most so often on one path.

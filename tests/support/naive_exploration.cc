@@ -43,7 +43,10 @@ struct Node {
 
 class Naive {
  public:
-  Naive(const RunSpec& spec, const ExploreSpec& bounds) : spec_(spec), bounds_(bounds) {}
+  Naive(const RunSpec& spec, const ExploreSpec& bounds, IdleDeliveries idle)
+      : spec_(spec),
+        bounds_(bounds),
+        skips_idle_(idle == IdleDeliveries::skipped && !spec.network.all.fifo) {}
 
   NaiveResult run() {
     Node first(World(spec_.group().build(), world_spec(), 1));
@@ -101,6 +104,7 @@ class Naive {
         if (!spend(next, named ? name : "timeout")) continue;
       }
       next.world.apply(event.id);
+      if (skips_idle_ && event.kind == PendingKind::message && is_idle(node, event, next)) continue;
       arrive(std::move(next));
     }
     for (uint32_t i = 0; i < spec_.group().servers; ++i) {
@@ -113,6 +117,43 @@ class Naive {
         crash(next, NodeId(i));
       }
     }
+  }
+
+  static std::string node_text(const World& world, NodeId node) {
+    Encoder out;
+    if (world.is_up(node)) world.table(node).encode(world.slot(node), out);
+    if (const Barrier* disk = world.barrier(node)) disk->encode(out);
+    return {out.data(), out.size()};
+  }
+
+  // All that may happen next, apart from the event with the id `except`.
+  static std::multiset<std::string> pending(const World& world, std::optional<uint64_t> except) {
+    std::multiset<std::string> out;
+    for (const World::Enabled& event : world.enabled()) {
+      if (event.id == except) continue;
+      Encoder text;
+      for (const uint64_t word :
+           std::array<uint64_t, 5>{static_cast<uint64_t>(event.kind), event.node.value,
+                                   event.from.value, event.channel, event.timer})
+        text.word(word);
+      text.word(event.message != nullptr ? event.message->hash() : event.number);
+      out.emplace(text.data(), text.size());
+    }
+    return out;
+  }
+
+  static bool is_idle(const Node& before, const World::Enabled& delivery, Node& after) {
+    handle_own_messages(after);
+    const Observations& seen = after.world.observations();
+    for (const auto& property : after.properties) {
+      if (property->wants_operations() && !seen.operations.empty()) return false;
+      const std::vector<const FactType*> wanted = property->facts();
+      for (const FactEvent& fact : seen.facts) {
+        if (std::count(wanted.begin(), wanted.end(), fact.fact.type) > 0) return false;
+      }
+    }
+    return node_text(before.world, delivery.node) == node_text(after.world, delivery.node) &&
+           pending(before.world, delivery.id) == pending(after.world, std::nullopt);
   }
 
   void crash(const Node& node, NodeId who) {
@@ -131,9 +172,7 @@ class Naive {
     if (settle(next)) add(std::move(next));
   }
 
-  // Messages to oneself are handled at once; then the properties hear what there was to see. False
-  // when one is violated.
-  bool settle(Node& node) {
+  static void handle_own_messages(Node& node) {
     for (bool any = true; any;) {
       any = false;
       for (const World::Enabled& event : node.world.enabled()) {
@@ -143,8 +182,15 @@ class Naive {
         break;
       }
     }
+  }
+
+  // Messages to oneself are handled at once; then the properties hear what there was to see. False
+  // when one is violated.
+  bool settle(Node& node) {
+    handle_own_messages(node);
     Report report;
     tell(node, report);
+    for (const auto& [probe, times] : report.probes()) result_.probes.insert(probe);
     for (const Violation& violation : report.violations()) {
       result_.violated.insert(violation.property);
       result_.violated_at = node.depth;
@@ -189,6 +235,7 @@ class Naive {
 
   RunSpec spec_;
   ExploreSpec bounds_;
+  bool skips_idle_;
   Answers answers_;
   std::set<std::string> known_;
   std::deque<Node> open_;
@@ -197,8 +244,8 @@ class Naive {
 
 }  // namespace
 
-NaiveResult naive_exploration(const RunSpec& spec, const ExploreSpec& bounds) {
-  return Naive(spec, bounds).run();
+NaiveResult naive_exploration(const RunSpec& spec, const ExploreSpec& bounds, IdleDeliveries idle) {
+  return Naive(spec, bounds, idle).run();
 }
 
 }  // namespace ordain::test

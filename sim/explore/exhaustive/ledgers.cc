@@ -169,8 +169,7 @@ Ledgers::After Ledgers::hear_alone(Kind& kind, uint32_t page, uint32_t batch) {
 
 Ledgers::After Ledgers::hear(uint32_t ledger, uint32_t batch) {
   if (batch == kNothing) return {ledger, 0};
-  const uint32_t known = hear_.find(ledger, batch);
-  if (known != NumberMap::kNone) return after_[known];
+  if (const After* known = recall(ledger, batch)) return *known;
   Ledger next = ledgers_[ledger];
   After after;
   Violations broken;

@@ -47,6 +47,11 @@ class Ledgers {
   };
   // The ledger when the properties hear the batch.
   After hear(uint32_t ledger, uint32_t batch);
+  // The same without calling a property; null unless hear() has had these arguments.
+  const After* recall(uint32_t ledger, uint32_t batch) const {
+    const uint32_t known = hear_.find(ledger, batch);
+    return known == NumberMap::kNone ? nullptr : &after_[known];
+  }
 
   // The state invariants have no part in a ledger.
   const std::vector<std::unique_ptr<Property>>& invariants() const { return invariants_; }

@@ -22,9 +22,9 @@ class Walk {
     }
     const LocalEvent event = graph_.event_of(numbered_[node], step.event);
     out.timer = event.timer;
-    const StepGraph::Outcomes outcomes = graph_.outcomes(numbered_[node], step.event);
-    SIM_ASSERT(step.outcome < outcomes.count);
-    numbered_[node] = outcomes.first[step.outcome].after;
+    const StepGraph::Step* taken = graph_.find(numbered_[node], step.event);
+    SIM_ASSERT(taken != nullptr && step.outcome < taken->count);
+    numbered_[node] = graph_.outcome(taken->first + step.outcome).after;
     uint32_t place = 0;
     const LocalState before = states_[node];
     graph_.steps().each_outcome(before, event, [&](LocalState& after, const auto& effects) {

@@ -1,44 +1,54 @@
 #include "sim/explore/exhaustive/search.h"
 
 #include <algorithm>
-#include <cstring>
 
 #include "sim/base/over_budget.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/platform/run_ahead.h"
+#include "sim/platform/team.h"
 
 namespace ordain {
 namespace {
 
-constexpr uint64_t kLookEvery = 1 << 14;       // states from one call of go_on to the next
-constexpr uint64_t kLookEveryWords = 1 << 24;  // the same for large states
+// A batch is large enough to repay the threads' waiting for each other, and stays in the cache.
+constexpr uint64_t kBatchSlices = 32;
+constexpr uint64_t kMostBatchWords = 1 << 24;  // of all successors, if the states are large
+// Depth first, a batch is this part of the visited states, so that the first paths are long.
+constexpr uint64_t kDepthFirstShare = 256;
 // The memory for stored states grows with max_states, so that a search of large states ends, too.
 constexpr uint64_t kStoreBytesPerState = 200;
 constexpr uint64_t kLeastStoreBytes = 500'000'000;
-constexpr uint64_t kMostStoreBytes = 16'000'000'000;  // a StateStore addresses 2^32 words
-
-bool same(StateStore::Words a, StateStore::Words b) {
-  return a.size == b.size && std::memcmp(a.data, b.data, a.size * sizeof(uint32_t)) == 0;
-}
+constexpr uint64_t kMostStoreBytes = 16'000'000'000;
 
 }  // namespace
 
+// A depth bound needs each state's least depth, which only the breadth-first order finds at once.
 Search::Search(const RunSpec& spec, const ExploreSpec& bounds, ExploreOptions options)
-    : model_(spec, bounds), bounds_(bounds), options_(std::move(options)) {
-  if (bounds.symmetry) symmetry_.emplace(model_);
+    : model_(spec, bounds),
+      bounds_(bounds),
+      options_(std::move(options)),
+      is_depth_first_(bounds.order == SearchOrder::depth_first && bounds.depth.any()),
+      slices_(kBatchSlices) {
+  options_.threads = std::clamp(options_.threads, 1U, VisitedSet::kShards);
+  for (Slice& slice : slices_) slice.lanes.resize(options_.threads);
 }
 
 ExploreResult Search::run() {
   const platform::RunAheadScope scope;
   try {
-    if (begin()) bounds_.order == SearchOrder::breadth_first ? breadth_first() : depth_first();
+    platform::Team team(options_.threads);
+    begin();
+    while (!open_.empty() && !stopped()) {
+      result_.depth = std::max(result_.depth, open_.front().depth);
+      result_.depth < bounds_.depth.most ? search_batch(team) : look_beyond_depth();
+    }
   } catch (const std::bad_alloc& error) {
-    found_ = {};
+    slices_.clear();
+    open_.clear();
     result_.cut = CutBy::memory;
     result_.undecided = "the search stopped: " + reason_of(error);
   }
   const StepGraph& graph = model_.graph();
-  result_.states = store_.size();
   result_.probes = graph.ledgers().probes();
   if (result_.undecided.empty()) result_.undecided = graph.ledgers().undecided();
   if (result_.cut != CutBy::depth) result_.input = graph.ledgers().input();
@@ -47,227 +57,216 @@ ExploreResult Search::run() {
   result_.message_kinds = graph.message_count();
   result_.ledgers = graph.ledgers().count();
   result_.has_own_messages = graph.steps().has_handled_own_message();
-  result_.bytes = stored_bytes();
+  result_.collision_odds = VisitedSet::collision_odds(result_.states);
   return std::move(result_);
 }
 
-bool Search::begin() {
-  std::vector<std::vector<uint32_t>> outcomes;
-  found_.clear();
-  model_.initial(found_, outcomes);
-  for (size_t i = 0; i < found_.list.size(); ++i) {
-    const Successors::Successor& one = found_.list[i];
-    bool fresh = false;
-    add(one, found_, StateStore::kNone, fresh);
-    if (!fresh) continue;
-    starts_.push_back(outcomes[i]);
-    if (one.violation != 0 || one.failed) judge(StateStore::kNone, one);
+void Search::begin() {
+  initial_ = model_.initial();
+  StateBlock block;
+  Origins origins;
+  for (uint32_t place = 0; place < initial_.size(); ++place) {
+    const InitialState& state = initial_[place];
+    if (!visited_.add(VisitedSet::entry_of(model_.hash_of(state.words)))) continue;
+    block.words.insert(block.words.end(), state.words.begin(), state.words.end());
+    block.end_state();
+    origins.list.push_back({0, place});
+    judge(state);
   }
-  return !stopped();
+  open_.push_back(number(std::make_shared<PackedBlock>(block), std::move(origins), 0));
+  result_.bytes = stored_bytes();
 }
 
-void Search::breadth_first() {
-  uint64_t level_end = store_.size();
-  for (uint32_t state = 0; state < store_.size() && !stopped(); ++state) {
-    if (state == level_end) {
-      ++result_.depth;
-      level_end = store_.size();
-    }
-    if (!bounds_.depth.any() && result_.depth >= bounds_.depth.most) {
-      if (!has_unknown(state)) continue;
-      result_.cut = CutBy::depth;
-      return;
-    }
-    found_.clear();
-    model_.successors(store_.words(state), found_);
-    take(state, found_);
-    if (stops_after(state)) return;
+void Search::search_batch(platform::Team& team) {
+  const uint32_t depth = open_.front().depth;
+  std::span<Slice> batch = take_batch();
+  const auto count = [&] { return static_cast<uint32_t>(batch.size()); };
+  team.each(count(), [&](uint32_t i) {
+    batch[i].expand(model_);
+    if (batch[i].unsettled.empty()) batch[i].route();
+  });
+  std::vector<Slice*> unrouted;
+  for (uint32_t i = 0; i < count(); ++i) {
+    if (!batch[i].unsettled.empty()) unrouted.push_back(&batch[i]);
+    if (!settle(batch[i])) batch = batch.first(i + 1);
   }
+  team.each(static_cast<uint32_t>(unrouted.size()), [&](uint32_t i) { unrouted[i]->route(); });
+  const uint32_t visitors = std::min(count(), options_.threads);
+  team.each(visitors, [&](uint32_t visitor) {
+    for (uint32_t lane = visitor; lane < options_.threads; lane += visitors) {
+      for (Slice& slice : batch) slice.visit(lane, visited_);
+    }
+  });
+  team.each(count(), [&](uint32_t i) { batch[i].collect(model_); });
+  keep(batch, depth + 1);
+  if (!stopped()) check_limits();
 }
 
-// A frame is a state with what follows from it, and how far that has been looked at. A state met
-// again by a shorter path than before is looked at again where paths are bounded.
-void Search::depth_first() {
-  struct Frame {
-    uint32_t state = 0;
-    std::vector<uint32_t> next;
-    size_t at = 0;
-  };
-  std::vector<uint32_t> least_depth(store_.size(), 0);
-  std::vector<bool> expanded;
-  std::vector<Frame> frames;
-  const bool bounded = !bounds_.depth.any();
-  uint64_t looked = 0;
-  const auto enter = [&](uint32_t state, uint32_t depth) {
-    least_depth.resize(store_.size(), ~uint32_t{0});
-    expanded.resize(store_.size());
-    least_depth[state] = depth;
-    result_.depth = std::max(result_.depth, depth);
-    Frame& frame = frames.emplace_back();
-    frame.state = state;
-    if (bounded && depth >= bounds_.depth.most) return;
-    found_.clear();
-    model_.successors(store_.words(state), found_);
-    const uint64_t transitions = result_.transitions;
-    take(state, found_);
-    frame.next = added_;
-    if (expanded[state]) result_.transitions = transitions;  // counted before
-    expanded.resize(store_.size());
-    expanded[state] = true;
-  };
-  const uint64_t initial = store_.size();
-  for (uint32_t first = 0; first < initial && !stopped(); ++first) {
-    enter(first, 0);
-    while (!frames.empty() && !stopped()) {
-      Frame& frame = frames.back();
-      if (frame.at == frame.next.size()) {
-        frames.pop_back();
-        continue;
-      }
-      const uint32_t next = frame.next[frame.at++];
-      const auto depth = static_cast<uint32_t>(frames.size());
-      least_depth.resize(store_.size(), ~uint32_t{0});
-      if (bounded ? least_depth[next] <= depth : least_depth[next] != ~uint32_t{0}) continue;
-      enter(next, depth);
-      if (stops_after(++looked)) return;
-    }
-  }
-  if (!bounded || stopped()) return;
-  for (uint32_t state = 0; state < store_.size(); ++state) {
-    if (state < expanded.size() && expanded[state]) continue;
-    if (has_unknown(state)) result_.cut = CutBy::depth;
-  }
+// Batches shrink near max_states, so that little is computed beyond it.
+uint64_t Search::batch_size() const {
+  const uint64_t room = bounds_.max_states - std::min(bounds_.max_states, result_.states);
+  uint64_t size = std::min(room, kMostBatchWords / most_words_) / most_moves_;
+  if (is_depth_first_) size = std::min(size, result_.states / kDepthFirstShare);
+  if (result_.transitions == 0) size = 1;  // nothing is known of the states yet
+  return std::clamp<uint64_t>(size, 1, kSliceStates * kBatchSlices);
 }
 
-// Takes the successors of a state in; `added_` are their numbers.
-void Search::take(uint32_t parent, const Successors& found) {
-  for (const Successors::Successor& one : found.list) store_.prefetch(one.hash);
-  added_.clear();
-  result_.transitions += found.list.size();
-  unreported_words_ += found.words.size();
-  for (const Successors::Successor& one : found.list) {
-    if (one.violation != 0 || one.failed) {
-      judge(parent, one);
-      if (stopped()) return;
-      continue;
-    }
-    bool fresh = false;
-    added_.push_back(add(one, found, parent, fresh));
+std::span<Slice> Search::take_batch() {
+  const uint32_t depth = open_.front().depth;
+  const uint64_t size = batch_size();
+  const uint32_t first = open_.front().first_number + open_.front().begin;
+  uint64_t taken = 0;
+  while (taken < size && !open_.empty()) {
+    OpenStates& front = open_.front();
+    if (front.depth != depth || front.first_number + front.begin != first + taken) break;
+    const uint64_t count = std::min(
+        {uint64_t{front.end - front.begin}, size - taken, kSliceStates - taken % kSliceStates});
+    OpenStates& part = slices_[taken / kSliceStates].input.emplace_back(front);
+    part.end = front.begin += static_cast<uint32_t>(count);
+    taken += count;
+    if (front.begin < front.end) continue;
+    open_bytes_ -= front.block->bytes();
+    open_.pop_front();
   }
-  if (store_.size() >= bounds_.max_states && !stopped()) result_.cut = CutBy::max_states;
+  return std::span(slices_).first((taken + kSliceStates - 1) / kSliceStates);
 }
 
-bool Search::stops_after(uint64_t looked) {
-  if (looked % kLookEvery != 0 && unreported_words_ < kLookEveryWords) return false;
-  unreported_words_ = 0;
+// Returns false if the search ends at a move of this slice, whose later moves are then removed.
+bool Search::settle(Slice& slice) {
+  for (const uint32_t place : slice.unsettled) {
+    Slice::Parent& parent = slice.parents[place];
+    parent.first = static_cast<uint32_t>(slice.moves.size());
+    model_.expand(parent.words, slice.moves);
+    parent.end = static_cast<uint32_t>(slice.moves.size());
+    for (uint32_t i = parent.first; i < parent.end; ++i) {
+      if (slice.moves[i].violates()) judge(parent, slice.moves[i]);
+      if (!stopped()) continue;
+      result_.transitions += parent.end - i;
+      parent.end = i;
+      slice.parents.resize(place + 1);
+      return false;
+    }
+  }
+  return true;
+}
+
+void Search::keep(std::span<Slice> batch, uint32_t depth) {
+  std::vector<OpenStates> added;
+  for (Slice& slice : batch) {
+    slice.input.clear();
+    result_.transitions += slice.transitions;
+    most_moves_ = std::max(most_moves_, slice.most_moves);
+    most_words_ = std::max(most_words_, slice.most_words);
+    if (!slice.origins.list.empty())
+      added.push_back(number(std::move(slice.output), std::move(slice.origins), depth));
+  }
+  open_.insert(is_depth_first_ ? open_.begin() : open_.end(), added.begin(), added.end());
+  result_.bytes = std::max(result_.bytes, stored_bytes());
+}
+
+OpenStates Search::number(std::shared_ptr<const PackedBlock> block, Origins origins,
+                          uint32_t depth) {
+  const auto first = static_cast<uint32_t>(result_.states);
+  const uint32_t count = block->size();
+  result_.states += count;
+  open_bytes_ += block->bytes();
+  origins_.emplace_hint(origins_.end(), first, std::move(origins));
+  return {std::move(block), first, 0, count, depth};
+}
+
+uint64_t Search::stored_bytes() const {
+  return visited_.bytes() + result_.states * sizeof(Origin) + open_bytes_;
+}
+
+void Search::check_limits() {
   const uint64_t budget =
       std::clamp(bounds_.max_states * kStoreBytesPerState, kLeastStoreBytes, kMostStoreBytes);
-  if (stored_bytes() > budget && !stopped()) {
+  if (result_.states >= bounds_.max_states) {
+    result_.cut = CutBy::max_states;
+  } else if (result_.bytes > budget) {
     throw OverBudget("its states take more than " + std::to_string(budget) +
                      " bytes; raise --max-states or lower the bounds");
+  } else if (options_.go_on && !open_.empty() && !platform::is_child_ahead()) {
+    const uint64_t computed = model_.graph().step_count() + model_.graph().ledgers().count();
+    if (!options_.go_on({result_.states, result_.transitions, result_.depth, computed}))
+      result_.cut = CutBy::interrupted;
   }
-  return stops();
 }
 
-bool Search::stops() {
-  if (options_.go_on && !platform::is_child_ahead() &&
-      !options_.go_on({store_.size(), result_.transitions, result_.depth})) {
-    result_.cut = CutBy::interrupted;
+// The search is complete in spite of its depth bound if nothing new follows from the last states.
+// Their steps lie beyond the bound, so their violations are not reported.
+void Search::look_beyond_depth() {
+  result_.input = model_.graph().ledgers().input();
+  Moves moves;
+  const auto is_unknown = [this](const Move& move) {
+    return move.violates() || !visited_.contains(VisitedSet::entry_of(move.hash));
+  };
+  for (const OpenStates& open : std::exchange(open_, {})) {
+    StateBlock states;
+    if (!stopped()) open.block->unpack(open.begin, open.end, states);
+    for (uint32_t i = 0; i < states.size() && !stopped(); ++i) {
+      moves.clear();
+      model_.expand(states[i], moves);
+      if (std::any_of(moves.begin(), moves.end(), is_unknown)) result_.cut = CutBy::depth;
+    }
   }
-  return stopped();
 }
 
-// The ledgers behind a violation mean nothing, so what follows from it is not looked at.
-void Search::judge(uint32_t parent, const Successors::Successor& one) {
+void Search::judge(const InitialState& state) {
   StepGraph& graph = model_.graph();
-  if (one.violation != 0) {
-    for (const Violation& violation : graph.ledgers().violations()[one.violation - 1]) {
-      found(violation, parent, one.step);
-    }
+  const auto path = [&] { return ExplorePath{state.starts, {}}; };
+  if (state.violation != 0) {
+    for (const Violation& one : graph.ledgers().violations()[state.violation - 1]) found(one, path);
   }
-  if (one.failed && parent != StateStore::kNone) {
-    const uint32_t local = model_.local(store_.words(parent), one.step.node);
-    found(graph.violation(local, one.step.event, one.step.outcome), parent, one.step);
-  } else if (one.failed) {
-    for (NodeId node(0); node.value < model_.nodes(); ++node.value) {
-      const uint32_t unborn = graph.unborn(node);
-      const uint32_t outcome = starts_.back()[node.value];
-      if (graph.outcomes(unborn, kStartEvent).first[outcome].failed)
-        found(graph.violation(unborn, kStartEvent, outcome), parent, one.step);
-    }
+  for (NodeId node(0); state.failed && node.value < model_.nodes(); ++node.value) {
+    const uint32_t unborn = graph.unborn(node), outcome = state.starts[node.value];
+    if (graph.outcome(graph.find(unborn, kStartEvent)->first + outcome).failed)
+      found(graph.violation(unborn, kStartEvent, outcome), path);
   }
-  if (options_.stop_at_violation) result_.cut = CutBy::violation;
 }
 
-void Search::found(const Violation& violation, uint32_t parent, const ExploreStep& step) {
+void Search::judge(const Slice::Parent& parent, const Move& move) {
+  const StepGraph& graph = model_.graph();
+  const ExploreStep step = model_.step_of(parent.words, move);
+  const auto path = [&] {
+    ExplorePath out = path_to(parent.number);
+    out.steps.push_back(step);
+    return out;
+  };
+  if (move.violation != 0) {
+    for (const Violation& one : graph.ledgers().violations()[move.violation - 1]) found(one, path);
+  }
+  if (move.failed)
+    found(graph.violation(parent.words[step.node.value], step.event, step.outcome), path);
+}
+
+void Search::found(const Violation& violation, const std::function<ExplorePath()>& path) {
   for (const FoundViolation& known : result_.violations) {
     if (known.violation.property == violation.property) return;
   }
-  FoundViolation out{violation, {}};
-  if (parent == StateStore::kNone) {
-    out.path.starts = starts_.back();
-  } else {
-    out.path = path_to(parent);
-    out.path.steps.push_back(step);
-  }
-  result_.violations.push_back(std::move(out));
-  if (violation.property == kNoCrash) result_.cut = CutBy::violation;  // memory may be corrupt
-  if (violation.property == kNoHang) result_.cut = CutBy::violation;   // each takes seconds
+  result_.violations.push_back({violation, path()});
+  // After a crash, memory may be corrupt, and each hang takes seconds.
+  if (options_.stop_at_violation || violation.property == kNoCrash || violation.property == kNoHang)
+    result_.cut = CutBy::violation;
 }
 
-// Whether anything follows from the state that the search has not met.
-bool Search::has_unknown(uint32_t state) {
-  // These steps lie beyond the depth bound, and their violations are not reported.
-  if (!result_.input) result_.input = model_.graph().ledgers().input();
-  found_.clear();
-  model_.successors(store_.words(state), found_);
-  return std::any_of(found_.list.begin(), found_.list.end(), [&](const auto& one) {
-    return one.violation != 0 || one.failed || !is_known(one, found_);
-  });
-}
-
-uint32_t Search::add(const Successors::Successor& one, const Successors& of, uint32_t parent,
-                     bool& fresh) {
-  if (!symmetry_) return store_.add(of.of(one), one.hash, parent, fresh);
-  const StateStore::Words key = symmetry_->key(of.of(one));
-  const uint32_t state = keys_.add(key, StateStore::hash(key), parent, fresh);
-  if (fresh) store_.append(of.of(one), parent);
-  return state;
-}
-
-bool Search::is_known(const Successors::Successor& one, const Successors& of) {
-  if (!symmetry_) return store_.find(of.of(one), one.hash) != StateStore::kNone;
-  const StateStore::Words key = symmetry_->key(of.of(one));
-  return keys_.find(key, StateStore::hash(key)) != StateStore::kNone;
-}
-
-uint64_t Search::orbits() {
-  Symmetry symmetry(model_);
-  StateStore keys;
-  for (uint32_t state = 0; state < store_.size(); ++state) {
-    const StateStore::Words key = symmetry.key(store_.words(state));
-    bool fresh = false;
-    keys.add(key, StateStore::hash(key), StateStore::kNone, fresh);
-  }
-  return keys.size();
-}
-
-// Only parents are remembered: the steps between them are found again.
 ExplorePath Search::path_to(uint32_t state) {
-  ExplorePath out;
-  Successors from;
-  for (uint32_t parent = store_.parent(state); parent != StateStore::kNone;
-       state = parent, parent = store_.parent(state)) {
-    from.clear();
-    model_.successors(store_.words(parent), from);
-    const StateStore::Words to = store_.words(state);
-    const auto step = std::find_if(from.list.begin(), from.list.end(),
-                                   [&](const auto& one) { return same(from.of(one), to); });
-    SIM_ASSERT(step != from.list.end());
-    out.steps.push_back(step->step);
+  std::vector<uint32_t> places;
+  while (state != Move::kNone) {
+    const auto& [first, origins] = *std::prev(origins_.upper_bound(state));
+    places.push_back(origins.list[state - first].place);
+    state = origins.first_parent + origins.list[state - first].parent;
   }
-  out.starts = starts_[state];
-  std::reverse(out.steps.begin(), out.steps.end());
+  std::reverse(places.begin(), places.end());
+  ExplorePath out{initial_[places.front()].starts, {}};
+  std::vector<uint32_t> words = initial_[places.front()].words;
+  for (const uint32_t place : std::span(places).subspan(1)) {
+    const std::vector<uint32_t> before = std::exchange(words, {});
+    Moves moves;
+    model_.expand(before, moves);
+    out.steps.push_back(model_.step_of(before, moves[place]));
+    model_.apply(before, moves[place], words);
+  }
   return out;
 }
 

@@ -66,10 +66,12 @@ struct ExploreResult {
   uint64_t local_states = 0;               // of single nodes
   uint64_t message_kinds = 0;
   uint64_t ledgers = 0;
-  uint64_t bytes = 0;                    // of the stored states, with their index
+  uint64_t bytes = 0;                    // of the stored states, at their peak
   std::optional<ExploredInput> input{};  // set by a search
   bool has_own_messages = false;         // a node sent a message to itself (local_steps.h)
   std::vector<std::string> unchecked{};  // properties that need a timed run; set by api::explore
+  // The chance that equal hashes have hidden any state is at most 1 in this number.
+  uint64_t collision_odds = 0;
 };
 
 // A line of a path as sentences (path_story.h).

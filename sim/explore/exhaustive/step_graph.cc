@@ -26,18 +26,21 @@ LocalEvent StepGraph::event_of(uint32_t state, EventCode event) const {
   return {kind, kNoNode, 0, {}, {}};
 }
 
-uint32_t StepGraph::take(uint32_t state, EventCode event) {
-  const auto place = static_cast<uint32_t>(spans_.size());
-  Span span{static_cast<uint32_t>(outcomes_.size()), 0};
+const StepGraph::Step& StepGraph::take(uint32_t state, EventCode event) {
+  Step step{static_cast<uint32_t>(outcomes_.size())};
   const LocalState before = states_[state];
   steps_.each_outcome(before, event_of(state, event), [&](LocalState& after, const auto& effects) {
     Outcome outcome;
     outcome.after = number(after);
     outcome.batch = ledgers_.batch(effects.seen);
     outcome.sends = static_cast<uint32_t>(sends_.size());
-    outcome.send_count = static_cast<uint16_t>(effects.sent.size());
+    outcome.send_count = static_cast<uint32_t>(effects.sent.size());
+    outcome.node = before.node.value;
+    outcome.event = event;
+    outcome.change = key_of(StatePart::local, outcome.after) - key_of(StatePart::local, state);
     for (const LocalEffects::Send& send : effects.sent) {
       sends_.push_back(number(before.node, send));
+      outcome.change += key_of(StatePart::message, sends_.back());
     }
     if (!effects.failure.empty()) {
       outcome.failed = true;
@@ -45,14 +48,15 @@ uint32_t StepGraph::take(uint32_t state, EventCode event) {
       failed.kind = ViolationKind::node_failure;
       Report report;
       report.add(std::move(failed), effects.failure_signature);
-      failures_[{state, event, span.count}] = report.violations().front();
+      failures_[{state, event, step.count}] = report.violations().front();
     }
     outcomes_.push_back(outcome);
-    ++span.count;
+    ++step.count;
   });
-  spans_.push_back(span);
-  known_.add(state, event, place);
-  return place;
+  const Outcome& last = outcomes_.back();
+  step.is_idle = step.count == 1 && last.after == state && last.batch == Ledgers::kNothing &&
+                 last.send_count == 0 && !last.failed;
+  return known_[(uint64_t{state} << 32) | event] = step;
 }
 
 uint32_t StepGraph::number(LocalState& state) {
@@ -64,8 +68,6 @@ uint32_t StepGraph::number(LocalState& state) {
   if (state.up) steps_.keep(state);
   SIM_ASSERT(state.timers.size() < 256);
   states_.push_back(state);
-  infos_.push_back({static_cast<uint8_t>(state.timers.size()), state.up,
-                    state.disk != nullptr && state.disk->disk.writing()});
   return number;
 }
 

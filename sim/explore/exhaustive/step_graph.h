@@ -2,14 +2,15 @@
 // messages, and what a state becomes under an event. The global search over them is integer work.
 #pragma once
 
+#include <boost/unordered/unordered_flat_map.hpp>
 #include <cstdint>
 #include <map>
 #include <vector>
 
 #include "sim/base/hash.h"
-#include "sim/base/number_map.h"
 #include "sim/explore/exhaustive/ledgers.h"
 #include "sim/explore/exhaustive/local_steps.h"
+#include "sim/explore/exhaustive/state_hash.h"
 
 namespace ordain {
 
@@ -37,32 +38,33 @@ class StepGraph {
   StepGraph(const RunSpec& spec, uint32_t most_picks);
 
   struct Outcome {
+    StateHash change;    // of a global state's hash, by the node's new state and its messages
     uint32_t after = 0;  // the node's state
     uint32_t batch = 0;  // for the ledgers
     uint32_t sends = 0;  // the first, in sends()
-    uint16_t send_count = 0;
+    uint32_t send_count = 0;
+    uint32_t node = 0;
+    EventCode event = 0;
     bool failed = false;
   };
-  struct Outcomes {
-    const Outcome* first = nullptr;
-    uint32_t count = 0;
+  // What an event may lead to in a state: the outcomes with these numbers.
+  struct Step {
+    uint32_t first = 0;
+    uint32_t count : 31 = 0;
+    uint32_t is_idle : 1 = 0;  // its only outcome changes nothing
   };
-  // What the event may lead to; requires that it is possible in that state. Valid until the next
-  // call.
-  Outcomes outcomes(uint32_t state, EventCode event) {
-    const uint32_t known = known_.find(state, event);
-    const Span span = spans_[known != NumberMap::kNone ? known : take(state, event)];
-    return {outcomes_.data() + span.first, span.count};
+  // Returns null if the step has not been taken. Valid until the next take().
+  const Step* find(uint32_t state, EventCode event) const {
+    const auto found = known_.find((uint64_t{state} << 32) | event);
+    return found == known_.end() ? nullptr : &found->second;
   }
-  const uint32_t* sends(const Outcome& outcome) const { return sends_.data() + outcome.sends; }
+  // Calls the node's code. Requires that the step is new, and possible in that state.
+  const Step& take(uint32_t state, EventCode event);
+  const Outcome& outcome(uint32_t number) const { return outcomes_[number]; }
+  StateWords sends(const Outcome& outcome) const {
+    return {sends_.data() + outcome.sends, outcome.send_count};
+  }
 
-  // What the search has to know of a state at every visit.
-  struct StateInfo {
-    uint8_t timers = 0;
-    bool up = false;
-    bool writing = false;
-  };
-  const StateInfo& info(uint32_t state) const { return infos_[state]; }
   const LocalState& state(uint32_t state) const { return states_[state]; }
   const MessageKind& message(uint32_t number) const { return messages_[number]; }
   uint32_t unborn(NodeId node);
@@ -77,14 +79,10 @@ class StepGraph {
   const Ledgers& ledgers() const { return ledgers_; }
 
   uint64_t state_count() const { return states_.size(); }
+  uint64_t step_count() const { return known_.size(); }
   uint64_t message_count() const { return messages_.size(); }
 
  private:
-  struct Span {
-    uint32_t first = 0;
-    uint32_t count = 0;
-  };
-  uint32_t take(uint32_t state, EventCode event);
   uint32_t number(LocalState& state);
   uint32_t number(NodeId from, const LocalEffects::Send& send);
 
@@ -92,15 +90,13 @@ class StepGraph {
   Ledgers ledgers_;
 
   std::vector<LocalState> states_;
-  std::vector<StateInfo> infos_;
   std::map<Digest128, uint32_t> known_states_;
 
   using MessageId = std::array<uint64_t, 3>;
   std::vector<MessageKind> messages_;
   std::map<MessageId, uint32_t> known_messages_;
 
-  NumberMap known_;  // (state, event) -> place in spans_
-  std::vector<Span> spans_;
+  boost::unordered_flat_map<uint64_t, Step> known_;  // by state and event
   std::vector<Outcome> outcomes_;
   std::vector<uint32_t> sends_;
   std::map<std::array<uint32_t, 3>, Violation> failures_;  // by state, event and outcome

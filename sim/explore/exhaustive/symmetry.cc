@@ -14,10 +14,20 @@ namespace {
   throw InputError("/explore/symmetry", Problem{"", why, instead, ""});
 }
 
+void encode_part(const StepGraph& graph, StatePart part, uint32_t number, Encoder& out) {
+  out.word(static_cast<uint64_t>(part));
+  if (part == StatePart::local) return graph.steps().encode(graph.state(number), out);
+  if (part == StatePart::ledger) return graph.ledgers().encode(number, out);
+  const MessageKind& message = graph.message(number);
+  out.node(message.from);
+  out.node(message.to);
+  out.word(message.channel);
+  encode(out, message.payload);
+}
+
 }  // namespace
 
-Symmetry::Symmetry(GlobalModel& model) : model_(model) {
-  const StepGraph& graph = model.graph();
+Symmetry::Symmetry(const StepGraph& graph, bool has_fifo_links) {
   const std::vector<std::string> histories = graph.ledgers().without_encoding();
   if (!histories.empty()) {
     refuse("symmetry reduction cannot rename servers in the state of these properties: " +
@@ -33,9 +43,9 @@ Symmetry::Symmetry(GlobalModel& model) : model_(model) {
     refuse("symmetry reduction cannot rename servers in facts that await an fsync",
            "disks without latency");
   }
-  if (model.has_fifo_links())
+  if (has_fifo_links)
     refuse("symmetry reduction does not support FIFO links", "links that reorder");
-  const uint32_t servers = model.servers();
+  const uint32_t servers = graph.steps().servers();
   if (servers > kMostServers) {
     refuse("too many permutations of " + std::to_string(servers) + " servers",
            "at most " + std::to_string(kMostServers) + " servers");
@@ -45,61 +55,37 @@ Symmetry::Symmetry(GlobalModel& model) : model_(model) {
   do {
     permutations_.push_back(order);
   } while (std::next_permutation(order.begin(), order.end()));
-  known_.resize(permutations_.size() * 3);
 }
 
-void Symmetry::encode(What what, uint32_t number, Encoder& out) const {
-  const StepGraph& graph = model_.graph();
-  out.word(static_cast<uint64_t>(what));
-  switch (what) {
-    case What::local:
-      return graph.steps().encode(graph.state(number), out);
-    case What::ledger:
-      return graph.ledgers().encode(number, out);
-    case What::message: {
-      const MessageKind& message = graph.message(number);
-      out.node(message.from);
-      out.node(message.to);
-      out.word(message.channel);
-      return ordain::encode(out, message.payload);
-    }
+void Symmetry::extend(const StepGraph& graph) {
+  extend(graph, StatePart::local, graph.state_count(), locals_);
+  extend(graph, StatePart::ledger, graph.ledgers().count(), ledgers_);
+  extend(graph, StatePart::message, graph.message_count(), messages_);
+}
+
+void Symmetry::extend(const StepGraph& graph, StatePart part, uint64_t count, Keys& keys) const {
+  const size_t orders = permutations_.size();
+  while (keys.size() < count * orders) {
+    Encoder out;
+    out.rename_nodes(&permutations_[keys.size() % orders]);
+    encode_part(graph, part, static_cast<uint32_t>(keys.size() / orders), out);
+    keys.push_back(StateHash::of(out.data(), out.size()));
   }
 }
 
-uint32_t Symmetry::renamed(What what, uint32_t number, uint32_t permutation) {
-  NumberMap& known = known_[permutation * 3 + static_cast<uint32_t>(what)];
-  const uint32_t found = known.find(number, 0);
-  if (found != NumberMap::kNone) return found;
-  Encoder out;
-  out.rename_nodes(&permutations_[permutation]);
-  encode(what, number, out);
-  const auto fresh = static_cast<uint32_t>(numbers_.size());
-  const uint32_t named =
-      numbers_.emplace(digest_bytes(out.data(), out.size()), fresh).first->second;
-  known.add(number, 0, named);
-  return named;
-}
-
-void Symmetry::apply(StateStore::Words state, uint32_t permutation) {
-  next_.assign(state.data, state.data + state.size);
-  const Renaming& to = permutations_[permutation];
-  for (uint32_t i = 0; i < model_.nodes(); ++i) {
-    const uint32_t place = i < to.size() ? to[i] : i;
-    next_[place] = renamed(What::local, state.data[i], permutation);
+StateHash Symmetry::hash_of(StateWords state, uint32_t nodes, uint32_t first_message) const {
+  const size_t orders = permutations_.size();
+  StateHash least;
+  for (size_t order = 0; order < orders; ++order) {
+    StateHash sum = ledgers_[state[nodes] * orders + order];
+    for (const uint32_t local : state.first(nodes)) sum += locals_[local * orders + order];
+    for (const uint32_t sent : state.subspan(first_message))
+      sum += messages_[sent * orders + order];
+    if (order == 0 || sum < least) least = sum;
   }
-  next_[model_.nodes()] = renamed(What::ledger, state.data[model_.nodes()], permutation);
-  for (uint32_t i = model_.first_message(); i < state.size; ++i) {
-    next_[i] = renamed(What::message, state.data[i], permutation);
-  }
-  std::sort(next_.begin() + model_.first_message(), next_.end());
-}
-
-StateStore::Words Symmetry::key(StateStore::Words state) {
-  for (uint32_t p = 0; p < permutations_.size(); ++p) {
-    apply(state, p);
-    if (p == 0 || next_ < least_) least_.swap(next_);
-  }
-  return {least_.data(), static_cast<uint32_t>(least_.size())};
+  // The least of several sums is not uniform, so it is hashed again.
+  const StateWords bounds = state.subspan(nodes + 1, first_message - nodes - 1);
+  return StateHash::of(&least, sizeof least) + StateHash::of(bounds.data(), bounds.size_bytes());
 }
 
 }  // namespace ordain

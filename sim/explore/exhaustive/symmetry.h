@@ -1,16 +1,15 @@
 // Symmetry reduction (Ip and Dill, "Better Verification Through Symmetry", 1996): where servers are
 // alike, a state stands for all that come from it by renaming them.
 //
-// Nothing is renamed in fact: a state's key is the least of its encodings under all permutations of
-// the servers (Encoder::rename_nodes), and states with one key are one. Each local state, message
-// and ledger is encoded once a permutation and then known by a number. Keys are compared exactly.
+// Nothing is renamed in fact. Each local state, message and ledger has a key for each permutation
+// of the servers: the hash of its encoding under it (Encoder::rename_nodes). A state's hash comes
+// from the least of the sums of its keys, which is the same for all of its renamings.
 #pragma once
 
-#include <map>
 #include <vector>
 
-#include "sim/base/number_map.h"
-#include "sim/explore/exhaustive/global_model.h"
+#include "sim/explore/exhaustive/state_hash.h"
+#include "sim/explore/exhaustive/step_graph.h"
 
 namespace ordain {
 
@@ -20,23 +19,18 @@ class Symmetry {
 
   // Throws InputError where renaming cannot be followed: into histories, into facts that wait for a
   // disk, into the order of FIFO links.
-  explicit Symmetry(GlobalModel& model);
+  Symmetry(const StepGraph& graph, bool has_fifo_links);
 
-  // The key of a state; valid until the next call.
-  StateStore::Words key(StateStore::Words state);
+  // Computes the keys of what is new in the graph.
+  void extend(const StepGraph& graph);
+  StateHash hash_of(StateWords state, uint32_t nodes, uint32_t first_message) const;
 
  private:
-  enum class What : uint32_t { local, message, ledger };
-  // The number of the thing's encoding under a permutation.
-  uint32_t renamed(What what, uint32_t number, uint32_t permutation);
-  void encode(What what, uint32_t number, Encoder& out) const;
-  void apply(StateStore::Words state, uint32_t permutation);
+  using Keys = std::vector<StateHash>;  // by number, and then by permutation
+  void extend(const StepGraph& graph, StatePart part, uint64_t count, Keys& keys) const;
 
-  GlobalModel& model_;
   std::vector<Renaming> permutations_;
-  std::vector<NumberMap> known_;  // by what and permutation
-  std::map<Digest128, uint32_t> numbers_;
-  std::vector<uint32_t> next_, least_;
+  Keys locals_, ledgers_, messages_;
 };
 
 }  // namespace ordain

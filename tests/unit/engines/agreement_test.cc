@@ -106,15 +106,14 @@ uint64_t hash_of(const InspectedNode& node, const Barrier& barrier) {
 // Keeps the model's states that match a timed run so far.
 class Follower {
  public:
-  explicit Follower(const RunSpec& spec) : model_(spec, unbounded()) {
-    Successors first;
-    std::vector<std::vector<uint32_t>> outcomes;
-    model_.initial(first, outcomes);
-    for (const auto& one : first.list) states_.insert(copy_of(first.of(one)));
+  explicit Follower(const RunSpec& spec)
+      : model_(spec, unbounded()), is_fifo_(spec.network.all.fifo) {
+    for (const InitialState& first : model_.initial()) states_.insert(first.words);
   }
 
   void take(StepKind kind, const TraceEvent& event) {
     for (const State& state : std::exchange(states_, {})) {
+      if (kind == StepKind::deliver && !is_fifo_ && lose_if_idle(state, event)) continue;
       add_successors(state, [&](const ExploreStep& step) {
         if (step.kind != kind || step.node != event.node) return false;
         const LocalEvent local = model_.graph().event_of(state[step.node.value], step.event);
@@ -165,17 +164,39 @@ class Follower {
     out.crashes = out.timeouts = {Bound::kAny};
     return out;
   }
-  static State copy_of(StateStore::Words words) { return {words.data, words.data + words.size}; }
+
+  // The model skips a delivery that changes nothing. Its message would only lengthen the state.
+  bool lose_if_idle(State state, const TraceEvent& event) {
+    Moves moves;
+    model_.expand(state, moves);
+    const StepGraph& graph = model_.graph();
+    const uint32_t local = state[event.node.value];
+    const auto idle =
+        std::find_if(state.begin() + model_.first_message(), state.end(), [&](uint32_t number) {
+          const MessageKind& message = graph.message(number);
+          return message.from == event.peer && message.to == event.node &&
+                 message.payload == event.payload &&
+                 (!graph.state(local).up || graph.find(local, number)->is_idle);
+        });
+    if (idle == state.end()) return false;
+    state.erase(idle);
+    states_.insert(std::move(state));
+    return true;
+  }
 
   void add_successors(const State& state, const std::function<bool(const ExploreStep&)>& matches) {
-    Successors next;
-    model_.successors({state.data(), static_cast<uint32_t>(state.size())}, next);
-    for (const auto& one : next.list) {
-      if (matches(one.step)) states_.insert(copy_of(next.of(one)));
+    Moves moves;
+    model_.expand(state, moves);
+    for (const Move& move : moves) {
+      if (!matches(model_.step_of(state, move))) continue;
+      State next;
+      model_.apply(state, move, next);
+      states_.insert(std::move(next));
     }
   }
 
   GlobalModel model_;
+  bool is_fifo_;
   std::set<State> states_;
 };
 

@@ -87,19 +87,10 @@ TEST_P(PlantedInPaxos, IsFoundByAShortestPathThatReplays) {
   expect_shortest_path(scenario, planted.property, planted.steps);
 }
 
-// What is left out finds it as soon, by a path that replays as well.
-TEST_P(PlantedInPaxos, IsFoundAsSoonWithoutIdleDeliveries) {
-  const Planted& planted = GetParam();
-  Scenario scenario = planted_scenario(planted, true);
-  scenario.explore.reduction = Reduction::idle_deliveries;
-  expect_shortest_path(scenario, planted.property, planted.steps);
-}
-
 // Without the bug the same bounds show nothing.
 TEST_P(PlantedInPaxos, IsTheOnlyCause) {
   Scenario scenario = planted_scenario(GetParam(), false);
   scenario.explore.depth = {static_cast<uint32_t>(GetParam().steps)};
-  scenario.explore.reduction = Reduction::idle_deliveries;
   EXPECT_TRUE(explored(scenario).violations.empty());
 }
 
@@ -148,7 +139,8 @@ TEST(Paxos, TheShortestPathsAreThoseOfThePlainEnumeration) {
       {"px.q1_minority", &kTwoProposers, "", R"(}, "timeouts": 0)", "agreement", 6}};
   for (const Planted& planted : short_ones) {
     const Scenario scenario = planted_scenario(planted, true);
-    const test::NaiveResult plain = test::naive_exploration(spec_of(scenario), scenario.explore);
+    const test::NaiveResult plain =
+        test::naive_exploration(spec_of(scenario), scenario.explore, test::IdleDeliveries::made);
     EXPECT_EQ(plain.violated_at, planted.steps) << planted.name;
     EXPECT_EQ(plain.violated, std::set<std::string>{planted.property}) << planted.name;
   }

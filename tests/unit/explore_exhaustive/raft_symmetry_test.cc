@@ -9,6 +9,7 @@
 #include <set>
 
 #include "sim/base/error.h"
+#include "tests/support/plain_search.h"
 #include "tests/unit/explore_exhaustive/small_scope.h"
 
 namespace ordain {
@@ -65,16 +66,15 @@ class ByHand {
     do {
       orders_.push_back(order);
     } while (std::next_permutation(order.begin(), order.end()));
-    std::vector<std::vector<uint32_t>> outcomes;
-    Successors found;
-    model_.initial(found, outcomes);
-    take(found);
-    while (!open_.empty()) {
-      const std::vector<uint32_t> state = open_.front();
-      open_.pop_front();
-      found.clear();
-      model_.successors(words(state), found);
-      take(found);
+    for (const InitialState& first : model_.initial()) take(first.words);
+    for (; !open_.empty(); open_.pop_front()) {
+      Moves moves;
+      model_.expand(open_.front(), moves);
+      for (const Move& move : moves) {
+        std::vector<uint32_t> next;
+        model_.apply(open_.front(), move, next);
+        take(next);
+      }
     }
   }
 
@@ -88,21 +88,14 @@ class ByHand {
     out.group().properties.clear();
     return out;
   }
-  static StateStore::Words words(const std::vector<uint32_t>& state) {
-    return {state.data(), static_cast<uint32_t>(state.size())};
-  }
 
-  void take(const Successors& found) {
-    for (const auto& one : found.list) {
-      const StateStore::Words of = found.of(one);
-      std::vector<uint32_t> state(of.data, of.data + of.size);
-      if (!states.insert(state).second) continue;
-      texts.insert(text(state, orders_.front()));
-      std::set<std::string> orbit;
-      for (const Order& to : orders_) orbit.insert(text(state, to));
-      if (orbits.insert(*orbit.begin()).second) in_orbits += orbit.size();
-      open_.push_back(std::move(state));
-    }
+  void take(const std::vector<uint32_t>& state) {
+    if (!states.insert(state).second) return;
+    texts.insert(text(state, orders_.front()));
+    std::set<std::string> orbit;
+    for (const Order& to : orders_) orbit.insert(text(state, to));
+    if (orbits.insert(*orbit.begin()).second) in_orbits += orbit.size();
+    open_.push_back(state);
   }
 
   const json& server(uint32_t number) {
@@ -176,12 +169,9 @@ TEST(RaftSymmetry, LeavesAsManyStatesAsRenamingByHand) {
 
 // With all properties: their ledgers follow the renaming, too.
 TEST(RaftSymmetry, LeavesOneStateOfEachOrbitOfLedgersAndAll) {
-  const Scenario scenario = raft(3, election(1, R"(, "crashes": 1, "depth": 7)"));
-  Search whole(test::spec_of(scenario), scenario.explore, {});
-  whole.run();
-  const ExploreResult reduced =
-      explored(raft(3, election(1, R"(, "crashes": 1, "depth": 7, "symmetry": true)")));
-  EXPECT_EQ(reduced.states, whole.orbits());
+  const Scenario scenario = raft(3, election(1, R"(, "crashes": 1, "depth": 7, "symmetry": true)"));
+  const ExploreResult reduced = explored(scenario);
+  EXPECT_EQ(reduced.states, test::orbits_of(test::spec_of(scenario), scenario.explore));
   EXPECT_TRUE(reduced.violations.empty());
 }
 

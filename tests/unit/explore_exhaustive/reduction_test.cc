@@ -1,79 +1,50 @@
-// What a reduction leaves out shows nothing that the rest does not.
+// The deliveries that a search skips show nothing that the others do not.
 #include <gtest/gtest.h>
 
-#include "protocols/builtin.h"
-#include "sim/explore/exhaustive/search.h"
-#include "sim/scenario/scenario.h"
+#include "tests/support/naive_exploration.h"
 #include "tests/support/register_paxos.h"
+#include "tests/unit/explore_exhaustive/small_scope.h"
 
 namespace ordain {
 namespace {
 
-struct Case {
-  RunSpec spec;
-  ExploreSpec bounds;
-};
-
-ExploreResult explored(const Case& of, Reduction reduction) {
-  ExploreSpec bounds = of.bounds;
-  bounds.reduction = reduction;
-  return explore(of.spec, bounds, {false, {}});
-}
-
-// The properties that are violated, each with its distance from the start.
-std::map<std::string, size_t> violations(const ExploreResult& result) {
-  std::map<std::string, size_t> out;
-  for (const FoundViolation& found : result.violations) {
-    out[found.violation.property] = found.path.steps.size();
-  }
-  return out;
-}
+using test::IdleDeliveries;
 
 // What stays under way keeps no violation away, and brings none sooner.
-void expect_same_verdicts(const Case& of, const std::string& what) {
-  const ExploreResult whole = explored(of, Reduction::none);
-  const ExploreResult idle = explored(of, Reduction::idle_deliveries);
-  EXPECT_LT(idle.states, whole.states) << what;
-  EXPECT_EQ(violations(idle), violations(whole)) << what;
-  EXPECT_EQ(idle.probes, whole.probes) << what;
-}
-
-Case scenario_case(const std::string& text) {
-  const Scenario scenario = load_scenario(text, "test", builtin_registry());
-  return {make_run_spec(scenario, builtin_registry()), scenario.explore};
-}
-
-Case raft(const std::string& members) {
-  return scenario_case(R"({"name": "small", "protocol": "raft", "nodes": 3)" + members + "}");
-}
-
-Case paxos(const std::string& members) {
-  return scenario_case(R"({"name": "small", "protocol": "paxos", "nodes": 3,
-      "config": {"proposers": 2, "learners": 2}, "clients": {"count": 2, "operations": 2})" +
-                       members + "}");
+void expect_same_verdicts(const std::string& members) {
+  const Scenario scenario = load_scenario(R"({"name": "small", "nodes": 3, )" + members + "}",
+                                          "test", builtin_registry());
+  const RunSpec spec = test::spec_of(scenario);
+  const auto whole = test::naive_exploration(spec, scenario.explore, IdleDeliveries::made);
+  const ExploreResult result = explore(spec, scenario.explore);
+  EXPECT_LT(result.states, whole.states) << members;
+  ASSERT_EQ(result.violations.empty(), whole.violated.empty()) << members;
+  for (const FoundViolation& found : result.violations) {
+    EXPECT_TRUE(whole.violated.contains(found.violation.property)) << members;
+    EXPECT_EQ(found.path.steps.size(), whole.violated_at) << members;
+  }
+  if (!whole.violated.empty()) return;
+  for (const std::string& probe : whole.probes) EXPECT_TRUE(result.probes.at(probe)) << probe;
 }
 
 TEST(IdleDeliveries, ChangeNoVerdict) {
-  expect_same_verdicts(raft(R"(, "explore": {"timers": {"election": 2, "heartbeat": 0},
-                                "crashes": 1, "depth": 7})"),
-                       "raft");
-  expect_same_verdicts(raft(R"(, "mutants": ["rf.revote"], "properties": ["election_safety"],
-                                "explore": {"timers": {"election": 2, "heartbeat": 0},
-                                            "depth": 9})"),
-                       "rf.revote");
-  const std::string bounds = R"(, "explore": {"timers": {"think": 2}, "timeouts": 0, "depth": 12})";
-  expect_same_verdicts(paxos(bounds), "paxos");
-  expect_same_verdicts(paxos(R"(, "mutants": ["px.ignore_accepted"])" + bounds),
-                       "px.ignore_accepted");
+  const std::string raft = R"("protocol": "raft", "explore": {"timers": {"heartbeat": 0, )";
+  expect_same_verdicts(raft + R"("election": 1}, "crashes": 1, "depth": 6})");
+  expect_same_verdicts(raft + R"("election": 2}}, "mutants": ["rf.revote"],
+                                 "properties": ["election_safety"])");
+  expect_same_verdicts(R"("protocol": "paxos", "config": {"proposers": 2, "learners": 2},
+      "clients": {"count": 2, "operations": 2}, "mutants": ["px.ignore_accepted"],
+      "explore": {"timers": {"think": 2}, "timeouts": 0})");
 }
 
 // Behind an idle message on a FIFO link others wait.
 TEST(IdleDeliveries, ArriveOnFifoLinks) {
-  Case fifo{test::register_paxos::spec(3, 1), {}};
-  fifo.spec.network.all.fifo = true;
-  const ExploreResult whole = explored(fifo, Reduction::none);
-  EXPECT_EQ(explored(fifo, Reduction::idle_deliveries).states, whole.states);
-  EXPECT_EQ(explored(fifo, Reduction::idle_deliveries).transitions, whole.transitions);
+  RunSpec fifo = test::register_paxos::spec(3, 1);
+  fifo.network.all.fifo = true;
+  const test::NaiveResult whole = test::naive_exploration(fifo, {}, IdleDeliveries::made);
+  const ExploreResult result = explore(fifo, {});
+  EXPECT_EQ(result.states, whole.states);
+  EXPECT_EQ(result.transitions, whole.transitions);
 }
 
 }  // namespace

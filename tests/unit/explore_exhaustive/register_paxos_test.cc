@@ -12,14 +12,8 @@ namespace {
 namespace register_paxos = test::register_paxos;
 
 // A message that its receiver would ignore is not delivered there.
-ExploreSpec as_in_stateright() {
-  ExploreSpec out;
-  out.reduction = Reduction::idle_deliveries;
-  return out;
-}
-
 TEST(RegisterPaxos, HasThePublishedNumberOfStates) {
-  const ExploreResult result = explore(register_paxos::spec(3, 2), as_in_stateright());
+  const ExploreResult result = explore(register_paxos::spec(3, 2), {});
   EXPECT_EQ(result.states, 16'668u);
   EXPECT_TRUE(result.complete());
   EXPECT_TRUE(result.violations.empty());
@@ -38,9 +32,7 @@ TEST(RegisterPaxos, FindsAStaleReadWhereLeadersIgnoreWhatWasAccepted) {
   register_paxos::Config broken;
   broken.ignores_accepted = true;
   const RunSpec spec = register_paxos::spec(3, 2, broken);
-  ExploreSpec bounds;
-  bounds.reduction = Reduction::idle_deliveries;
-  const ExploreResult result = explore(spec, bounds);
+  const ExploreResult result = explore(spec, {});
   ASSERT_EQ(result.violations.size(), 1u);
   EXPECT_EQ(result.violations[0].violation.property, "linearizable");
 }

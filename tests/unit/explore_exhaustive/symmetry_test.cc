@@ -9,6 +9,7 @@
 
 #include "sim/base/error.h"
 #include "sim/explore/exhaustive/search.h"
+#include "tests/support/plain_search.h"
 #include "tests/support/samples.h"
 #include "tests/support/two_phase.h"
 
@@ -76,9 +77,7 @@ ExploreSpec as_in_tla(bool symmetry) {
 TEST(Symmetry, LeavesOneStateOfEachOrbit) {
   for (uint32_t managers = 1; managers <= test::sample(4U, 5U); ++managers) {
     const uint64_t expected = orbits_by_hand(managers);
-    Search whole(two_phase::spec(managers), as_in_tla(false), {});
-    whole.run();
-    EXPECT_EQ(whole.orbits(), expected) << managers;
+    EXPECT_EQ(test::orbits_of(two_phase::spec(managers), as_in_tla(true)), expected) << managers;
     const ExploreResult reduced = explore(two_phase::spec(managers), as_in_tla(true));
     EXPECT_EQ(reduced.states, expected) << managers;
     EXPECT_TRUE(reduced.complete());
