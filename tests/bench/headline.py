@@ -60,12 +60,12 @@ def shrinking():
 
 
 def model_checking():
-    def text(reduction):
-        cost = median_cost(["explore", work.ROOT / "scenarios/explore/paxos_crash.json",
-                            f"--set=/explore/reduction={reduction}"])
-        return f"{seconds(cost.seconds)} for {cost.report['states']:,} states"
-    return ("Model-check `paxos_crash` with `idle_deliveries`", text("idle_deliveries"),
-            f"{text('none')} without it")
+    def search(jobs):
+        report = work.measure(["explore", "paxos", f"--jobs={jobs}"]).report
+        return report["wall_ms"] / 1000, report["states"]
+    (one, _), (two, states) = running.paired(search, (1, 2), ROUNDS, statistics.median_low)
+    return (f"Model-check the {states:,} states of `paxos_synod` with two threads",
+            f"{seconds(two)} elapsed", f"{seconds(one)} with one")
 
 
 def register_history(operations, clients, keys):
