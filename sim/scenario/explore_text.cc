@@ -60,7 +60,8 @@ std::shared_ptr<const Table<ExploreSpec>> explore_table() {
   static const auto table =
       Table<Spec>("explore")
           .field("order", &Spec::order,
-                 "the search order; breadth_first finds the shortest counterexample")
+                 "the search order without a depth bound; breadth_first finds the shortest "
+                 "counterexample")
           .field("depth", &Spec::depth, "the maximum number of steps on a path")
           .at_least(1)
           .field("crashes", &Spec::crashes, "the maximum number of crashes on a path")
@@ -71,7 +72,9 @@ std::shared_ptr<const Table<ExploreSpec>> explore_table() {
           .field("drops", &Spec::drops, "the maximum number of dropped messages on a path")
           .field("duplications", &Spec::duplications,
                  "the maximum number of duplicate deliveries; any: a sent message stays in flight")
-          .field("timeouts", &Spec::timeouts, "the maximum number of timeouts on a path")
+          .field("timeouts", &Spec::timeouts,
+                 "the maximum number of timeouts on a path; without any bound, it is raised step "
+                 "by step")
           .field("timers", &Spec::timers, "separate bounds for the timers with these names")
           .field("operations", &Spec::operations,
                  "the number of operations that clients issue; default: the value in \"clients\"")
@@ -82,8 +85,7 @@ std::shared_ptr<const Table<ExploreSpec>> explore_table() {
           .at_least(1)
           .at_most(16)
           .field("reduction", &Spec::reduction,
-                 "the state-space reduction; idle_deliveries skips deliveries that would change "
-                 "nothing")
+                 "it has no effect; every search skips idle deliveries")
           .field("symmetry", &Spec::symmetry,
                  "whether states that differ only in the names of symmetric servers count as one")
           .field("max_states", &Spec::max_states,

@@ -29,6 +29,13 @@
 namespace ordain::api {
 namespace {
 
+// Without given bounds, the searches together may visit this many states, which takes seconds.
+constexpr uint64_t kRaisingBudget = 4'000'000;
+// A call of a handler or of the properties takes about as much time as this many states.
+constexpr uint64_t kStatesForComputed = 20;
+// Otherwise every protocol with a periodic timer would use up the budget.
+constexpr uint32_t kMostRaisedTimeouts = 5;
+
 Scenario explorable(const Registry& registry, const Scenario& scenario) {
   refuse_byzantine(scenario, "exploration");
   Scenario out = scenario;
@@ -204,29 +211,98 @@ Conclusion conclude_search(const Scenario& scenario, const ExploreResult& result
 
 namespace {
 
-ExploreOutcome search_model(const Registry& registry, const Scenario& scenario,
-                            const ExploreOptions& options, bool shrinks) {
+// The searches of one scenario, under its own bounds or under rising ones.
+class ModelCheck {
+ public:
+  ModelCheck(const Registry& registry, const Scenario& scenario, const ExploreOptions& options,
+             bool shrinks)
+      : registry_(registry),
+        bounded_(explorable(registry, scenario)),
+        spec_(prepare(registry, bounded_).spec),
+        job_(awaited_job(registry, bounded_)),
+        options_(options),
+        shrinks_(shrinks) {}
+
+  ExploreOutcome run();
+
+ private:
+  ExploreOutcome raise_bounds();
+  ExploreOutcome search(std::optional<uint64_t> budget = {});
+  ExploreOutcome judged(ExploreOutcome out);
+
+  const Registry& registry_;
+  Scenario bounded_;
+  RunSpec spec_;
+  std::shared_ptr<const JobGoal> job_;
+  const ExploreOptions& options_;
+  bool shrinks_;
+  std::optional<Search> search_;  // the latest
+  uint64_t cost_ = 0;             // of all searches, in states
+};
+
+ExploreOutcome ModelCheck::run() {
   const PathClaimScope claims;
-  const Scenario bounded = explorable(registry, scenario);
-  const RunSpec spec = prepare(registry, bounded).spec;
   std::optional<OutputFile> file;  // tries the path before the search, and keeps a pipe open
-  if (!options.save_as.empty()) file.emplace("--save-repro", options.save_as, scenario.source);
-  if (options.on_start) options.on_start(bounded);
-  ordain::ExploreOptions searching;
-  searching.stop_at_violation = !options.all_properties;
-  searching.go_on = [&](const ExploreProgress& now) {
-    options.control.report({"states", now.states, 0, "depth " + std::to_string(now.depth)});
-    return !options.control.stopped();
+  if (!options_.save_as.empty()) file.emplace("--save-repro", options_.save_as, bounded_.source);
+  if (options_.on_start) options_.on_start(bounded_);
+  for (const std::string key : {"timeouts", "timers", "depth", "max_states", "order"}) {
+    if (bounded_.tree.at_pointer("/explore/" + key) != nullptr) return judged(search());
+  }
+  return raise_bounds();
+}
+
+// Returns the first search that finds something, or else the last one that is complete.
+ExploreOutcome ModelCheck::raise_bounds() {
+  std::optional<ExploreOutcome> last;
+  RaisedBounds raised;
+  for (uint32_t timeouts = 0; timeouts <= kMostRaisedTimeouts; ++timeouts) {
+    bounded_.explore.timeouts = {timeouts};
+    ExploreOutcome next = search(kRaisingBudget);
+    const ExploreResult& result = next.result;
+    const bool is_clean = result.violations.empty() && result.undecided.empty();
+    if (is_clean && result.cut == CutBy::max_states) {
+      raised.unfinished_timeouts = timeouts;
+      if (last && last->status == Status::passed) break;
+      bounded_.explore.depth = {std::clamp(result.depth, 1U, Bound::kMost)};
+      last = judged(search());
+      break;
+    }
+    // If one more timeout adds no state, then the bound has held back no timer.
+    const bool is_final =
+        !is_clean || result.cut != CutBy::none || (last && last->result.states == result.states);
+    last = judged(std::move(next));
+    if (is_final) break;
+  }
+  last->raised = raised;
+  return std::move(*last);
+}
+
+// A budget only ends the search, so one that finishes is the same as without it.
+ExploreOutcome ModelCheck::search(std::optional<uint64_t> budget) {
+  const uint64_t earlier = cost_;
+  bool is_spent = false;
+  const auto go_on = [&](const ExploreProgress& now) {
+    options_.control.report({"states", now.states, 0, "depth " + std::to_string(now.depth)});
+    if (options_.control.stopped()) return false;
+    cost_ = earlier + now.states + now.computed * kStatesForComputed;
+    is_spent = budget && cost_ > *budget;
+    return !is_spent;
   };
-  Search search(spec, bounded.explore, searching);
-  const std::shared_ptr<const JobGoal> job = awaited_job(registry, bounded);
-  if (job) search.model().graph().ledgers().await_job(*job);
+  search_.emplace(spec_, bounded_.explore,
+                  ordain::ExploreOptions{!options_.all_properties, go_on, options_.jobs});
+  if (job_) search_->model().graph().ledgers().await_job(*job_);
   const auto start = std::chrono::steady_clock::now();
-  ExploreOutcome out{{}, bounded, Names(make_cast(spec)), search.run()};
+  ExploreOutcome out{{}, bounded_, Names(make_cast(spec_)), search_->run()};
   const auto spent = std::chrono::steady_clock::now() - start;
   out.wall_ms = std::chrono::duration_cast<std::chrono::milliseconds>(spent).count();
+  if (is_spent) out.result.cut = CutBy::max_states;
+  return out;
+}
+
+// Confirms the paths of the latest search, and gives it its verdict.
+ExploreOutcome ModelCheck::judged(ExploreOutcome out) {
   if (out.result.undecided.empty()) {
-    out.result.undecided = why_nothing_is_checked(bounded, registry, false);
+    out.result.undecided = why_nothing_is_checked(bounded_, registry_, false);
   }
   const bool has_ended = out.result.cut == CutBy::none || out.result.cut == CutBy::depth;
   if (has_ended && out.result.undecided.empty() && out.result.input &&
@@ -236,14 +312,14 @@ ExploreOutcome search_model(const Registry& registry, const Scenario& scenario,
         std::string(out.result.cut == CutBy::depth ? "--depth" : "--timeouts") +
         ", or set /expect/blocked=true";
   }
-  out.result.unchecked = unchecked_properties(registry, bounded);
+  out.result.unchecked = unchecked_properties(registry_, bounded_);
   std::vector<std::string> refuted;
-  ExploreOptions saving = options;
+  ExploreOptions saving = options_;
   for (FoundViolation& found : std::exchange(out.result.violations, {})) {
     std::optional<Counterexample> path;
     try {
-      found.violation = violation_on_path(search.model(), found);
-      path = counterexample_of(registry, bounded, search, found, saving, shrinks, refuted);
+      found.violation = violation_on_path(search_->model(), found);
+      path = counterexample_of(registry_, bounded_, *search_, found, saving, shrinks_, refuted);
       if (path && path->timed_run) saving.save_as.clear();
     } catch (const std::exception&) {
       if (!platform::has_blocked_handler()) throw;
@@ -258,7 +334,7 @@ ExploreOutcome search_model(const Registry& registry, const Scenario& scenario,
     }
   }
   if (!refuted.empty()) out.result.undecided = refuted.front();
-  set_conclusion(out, conclude_search(bounded, out.result, out.counterexamples));
+  set_conclusion(out, conclude_search(bounded_, out.result, out.counterexamples));
   return out;
 }
 
@@ -271,7 +347,7 @@ void require_saved(const std::string& repro, const std::string& trouble) {
 
 ExploreOutcome explore(const Registry& registry, const Scenario& scenario,
                        const ExploreOptions& options) {
-  ExploreOutcome out = search_model(registry, scenario, options, false);
+  ExploreOutcome out = ModelCheck(registry, scenario, options, false).run();
   for (const Counterexample& each : out.counterexamples) {
     if (each.timed_run) require_saved(each.repro, each.no_repro);
   }
@@ -281,8 +357,8 @@ ExploreOutcome explore(const Registry& registry, const Scenario& scenario,
 // A breadth-first path is a shortest one already.
 ExploreOutcome explore_for_report(const Registry& registry, const Scenario& scenario,
                                   const ExploreOptions& options) {
-  return search_model(registry, scenario, options,
-                      scenario.explore.order == SearchOrder::depth_first);
+  const bool shrinks = scenario.explore.order == SearchOrder::depth_first;
+  return ModelCheck(registry, scenario, options, shrinks).run();
 }
 
 }  // namespace ordain::api

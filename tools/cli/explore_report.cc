@@ -29,9 +29,6 @@ std::string bounds_text(const Scenario& scenario) {
   const uint64_t operations = spec.operations.value_or(scenario.group().plan.operations);
   if (scenario.group().plan.clients > 0) out += ", operations " + std::to_string(operations);
   if (spec.picks > 1) out += ", random choices of up to " + count(spec.picks, "value");
-  if (spec.reduction != Reduction::none) {
-    out += "; reduction: " + std::string(enum_name(spec.reduction));
-  }
   if (spec.symmetry) out += "; symmetry reduction";
   return out;
 }
@@ -110,10 +107,39 @@ std::string unchecked_text(const ExploreReport& report) {
   return join(parts, "; ");
 }
 
+Blocks raised_rows(const ExploreReport& report) {
+  if (!report.raised) return {};
+  std::string text = "no bound was given, so timeouts were raised from 0";
+  if (const auto& more = report.raised->unfinished_timeouts)
+    text += fmt::format("; the budget ended before a whole search with --timeouts {}", *more);
+  return row("", text) + command_row("repeat", report.repeat);
+}
+
+// Rounds down to one digit, so that the chance is not understated.
+std::string odds_text(uint64_t odds) {
+  uint32_t zeros = 0;
+  for (; odds >= 10; odds /= 10) ++zeros;
+  return fmt::format("{}e{}", odds, zeros);
+}
+
+void write_raised_bounds(JsonWriter& out, const ExploreReport& report) {
+  const ExploreSpec& bounds = report.scenario.explore;
+  out.key("raised_bounds");
+  out.begin_object();
+  out.field("timeouts", bounds.timeouts.most);
+  if (!bounds.depth.any()) out.field("depth", bounds.depth.most);
+  if (const auto& more = report.raised->unfinished_timeouts)
+    out.field("unfinished_timeouts", *more);
+  out.field("repeat", report.repeat);
+  out.end_object();
+}
+
 Blocks scope_rows(const ExploreReport& report) {
   const ExploreResult& result = report.result;
-  Blocks out =
-      row("bounds", bounds_text(report.scenario)) + row("unchecked", unchecked_text(report));
+  Blocks out = row("bounds", bounds_text(report.scenario)) + raised_rows(report) +
+               row("unchecked", unchecked_text(report)) +
+               row("hashes", "the chance that a collision has hidden a state is at most 1 in " +
+                                 odds_text(result.collision_odds));
   if (result.input && !result.input->invoked.empty() && report.violations.empty()) {
     out += row("operations", "{} invoked, of which {} succeeded on some path",
                result.input->invoked.size(), result.input->ok.size());
@@ -165,6 +191,12 @@ uint64_t ExploreReport::bytes_per_state() const {
   return result.states == 0 ? 0 : result.bytes / result.states;
 }
 
+ArgumentList raised_options(const ExploreSpec& bounds) {
+  ArgumentList out{{"--timeouts", bound_text(bounds.timeouts)}};
+  if (!bounds.depth.any()) out.push_back({"--depth", bound_text(bounds.depth)});
+  return out;
+}
+
 void write_members(JsonWriter& out, const ExploreReport& report, const Names& names) {
   const ExploreResult& result = report.result;
   out.field("scenario", report.scenario.name);
@@ -174,7 +206,9 @@ void write_members(JsonWriter& out, const ExploreReport& report, const Names& na
   out.field("depth", result.depth);
   out.field("complete", result.complete());
   out.field("cut_by", result.cut);
-  out.field("reduction", report.scenario.explore.reduction);
+  out.field("reduction", Reduction::idle_deliveries);
+  out.field("collision_odds", result.collision_odds);
+  if (report.raised) write_raised_bounds(out, report);
   const Conclusion conclusion = conclusion_of(report);
   out.field("expected", conclusion.passed());
 

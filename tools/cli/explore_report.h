@@ -12,6 +12,7 @@
 #include "sim/run/export/names.h"
 #include "sim/scenario/scenario.h"
 #include "tools/cli/document_text.h"
+#include "tools/files/warnings.h"
 
 namespace ordain::cli {
 
@@ -22,11 +23,16 @@ struct ExploreReport {
   const ExploreResult& result;
   std::vector<ToldViolation> violations;
   int64_t wall_ms = 0;
+  std::optional<api::RaisedBounds> raised{};
+  std::string repeat{};  // if the bounds were raised: the command for the reported search alone
 
   std::string undecided() const;  // why finding no violation proves nothing; empty: it does
   uint64_t states_per_second() const;
   uint64_t bytes_per_state() const;
 };
+
+// Returns the options that give a search the bounds to which this one was raised.
+ArgumentList raised_options(const ExploreSpec& bounds);
 
 void write_members(JsonWriter& out, const ExploreReport& report, const Names& names);
 Document explore_document(const ExploreReport& report);

@@ -160,7 +160,9 @@ Reported<api::ExploreOutcome> Runner::explore(const api::ExploreOptions& options
   const std::string again = command("explore");
   api::ExploreOutcome outcome = api::explore(registry_, scenario_, options);
   cli::ExploreReport report{outcome.scenario, outcome.result, outcome.counterexamples,
-                            outcome.wall_ms};
+                            outcome.wall_ms, outcome.raised};
+  if (outcome.raised)
+    report.repeat = again + shell_text(cli::raised_options(outcome.scenario.explore));
   Findings findings{outcome.status, {}, is_conclusive(outcome.status), ""};
   for (api::Counterexample& path : report.violations) {
     findings.violations.push_back(path.violation);

@@ -37,8 +37,8 @@ constexpr const char* kExploreNotes =
     R"(In a story, whose "events" include actions, it tries every placement of one
 fault in the timed run, then of two, and so on within a budget.
 
-Any other scenario is model-checked in one process, so --jobs does not apply.
-Its "explore" object sets the bounds, and the options override them.
+Any other scenario is model-checked. Its "explore" object sets the bounds, and
+the options override them. Without bounds, the timeouts are raised step by step.
 The search ignores the scenario's faults, delays and clocks: messages arrive in
 any order and timers fire at any time, as often as the bounds allow.
 To open the explorer in a browser, use `ordain serve`.
@@ -180,11 +180,8 @@ ExploreJob::ExploreJob(ExploreCommand& parsed, Printer& to) : JobOf(parsed, to) 
   ScenarioOptions source = command.scenario;
   bind({source.path});
   if (may_be_scenario_name(source.path) &&
-      !protocol_called(builtin_registry(), source.path).empty()) {
+      !protocol_called(builtin_registry(), source.path).empty())
     source.path.insert(0, "explore/");
-    auto& settings = source.request.settings;
-    settings.insert(settings.begin(), TreeSetting{"/explore/reduction", "idle_deliveries"});
-  }
   loaded_ = load(source);
   if (!loaded_.story &&
       (program.names_programs() || registry.find(loaded_.protocol)->runs_programs))
@@ -193,7 +190,7 @@ ExploreJob::ExploreJob(ExploreCommand& parsed, Printer& to) : JobOf(parsed, to) 
     refuse_options(command, command.model_options, "on a story, but only in model checking",
                    "limit its search with --faults, --runs or --time");
   } else {
-    refuse_options(command, "--faults --runs --time --seed --jobs",
+    refuse_options(command, "--faults --runs --time --seed",
                    "in model checking, but only on a story",
                    R"(use bounds such as --crashes, or add actions under "events")");
   }
@@ -238,12 +235,16 @@ bool ExploreJob::add_trouble(Report& to, const std::string& saved, const std::st
 Report ExploreJob::check_model() {
   const auto on_start = [this](const Scenario& explored) { stream_header(explored); };
   ProgressDisplay display(output.quiet, warn);
-  const api::ExploreOutcome outcome = api::explore_for_report(
-      builtin_registry(), loaded_, {command.all, true, command.repro, on_start, display.control()});
+  const api::ExploreOutcome outcome =
+      api::explore_for_report(builtin_registry(), loaded_,
+                              {command.all, true, command.repro, on_start, display.control(),
+                               jobs_or_default(command.jobs)});
   display.finish();
 
-  const ExploreReport shown{outcome.scenario, outcome.result, outcome.counterexamples,
-                            outcome.wall_ms};
+  ExploreReport shown{outcome.scenario, outcome.result, outcome.counterexamples, outcome.wall_ms,
+                      outcome.raised};
+  if (outcome.raised)
+    shown.repeat = command.line.changed({"", {}, raised_options(outcome.scenario.explore)}).text();
   Document document = explore_document(shown);
   document.blocks += missed_mutants_rows(shown);
   Report out =
@@ -317,7 +318,7 @@ void add_explore_verb(Parser& parser) {
     const char* value = "N";
   };
   static constexpr Option kBounds[] = {
-      {"--order", "order", "the search order", "breadth_first|depth_first"},
+      {"--order", "order", "the search order, without a depth bound", "breadth_first|depth_first"},
       {"--depth", "depth", "maximum steps on a path"},
       {"--timeouts", "timeouts", "maximum timeouts on a path, of timers without their own bound"},
       {"--crashes", "crashes", "maximum crashes on a path"},
@@ -326,8 +327,7 @@ void add_explore_verb(Parser& parser) {
       {"--duplications", "duplications", "maximum duplicated messages on a path, or any"},
       {"--operations", "operations", "total operations of all clients"},
       {"--picks", "picks", "try every value of a random choice that has at most N values"},
-      {"--reduction", "reduction", "idle_deliveries skips deliveries that change nothing",
-       "none|idle_deliveries"},
+      {"--reduction", "reduction", ""},
       {"--max-states", "max_states", "stop as undecided after N distinct states"},
   };
   // These are settings of the scenario's "explore", so that both are checked in one place.
@@ -338,6 +338,7 @@ void add_explore_verb(Parser& parser) {
     verb.add_option_function<std::string>(bound.flag, take, bound.about)->option_text(bound.value);
     command.model_options += std::string(" ") + bound.flag;
   }
+  verb.get_option("--reduction")->group("");  // it has no effect, but older scripts give it
   verb.add_flag("--all", command.all,
                 "continue after a violation, to find the first one of each property");
   verb.add_option("--save-repro", command.repro,

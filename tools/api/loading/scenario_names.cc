@@ -31,9 +31,7 @@ NamedScenario files_of_system(const std::string& word, const std::vector<std::st
 }
 
 std::string missing_model_text(const BundledSystem& system) {
-  std::string out =
-      "This system has no small model, so the search may be long, and end undecided at its limit "
-      "of states (--max-states).";
+  std::string out = "This system has no small model.";
   if (*system.story == '\0') return out;
   return out + " To try every fault in a story instead, explore " + system.protocol + "/" +
          system.story + ".";

@@ -66,7 +66,7 @@ void add_setting_options(CLI::App& verb, ScenarioRequest& request) {
 void add_jobs_option(CLI::App& verb, unsigned& jobs) {
   jobs = 0;
   verb.add_option("--jobs,-j", jobs,
-                  "worker processes; does not change the result; default: the usable cores")
+                  "parallel workers; does not change the result; default: the usable cores")
       ->check(CLI::Range(1U, 256U))
       ->option_text("N");
 }

@@ -25,6 +25,7 @@ struct ExploreOptions {
   // Called before the search, with the scenario as it is explored.
   std::function<void(const Scenario&)> on_start{};
   Control control{};
+  unsigned jobs = 1;  // threads; they run none of the protocol's code, and do not change the result
 };
 
 // A path to a violation. In breadth-first order it is a shortest one.
@@ -36,6 +37,12 @@ struct Counterexample {
   std::string no_repro;                 // why the path cannot be replayed as a timed run
   std::optional<Scenario> timed_run{};  // otherwise that run,
   NumberedSteps timed_steps{};          // and its steps
+};
+
+// A scenario that sets none of "timeouts", "timers", "depth", "max_states" and "order" is searched
+// with 0, 1, 2 and more timeouts. The outcome's scenario has the bounds of the reported search.
+struct RaisedBounds {
+  std::optional<uint32_t> unfinished_timeouts{};  // of the search that used up the budget
 };
 
 struct ExploreOutcome {
@@ -50,6 +57,7 @@ struct ExploreOutcome {
   std::vector<Counterexample> counterexamples{};
   int64_t wall_ms = 0;      // of the search alone
   Conclusion conclusion{};  // the reasons for `status`, and the evidence
+  std::optional<RaisedBounds> raised{};
 };
 
 // Explores in the calling process. Throws InputError for a scenario with several groups, or one

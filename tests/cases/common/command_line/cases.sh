@@ -16,7 +16,6 @@ case_help_fits() {
     cat stdout >>all
   done
   grep -q -- '--order breadth_first|depth_first' all
-  grep -q -- '--reduction none|idle' all
   if grep -E '.{81}' all; then fail 'a line is too long'; fi
   exits 2 "$ORDAIN" help rnu
   grep -q 'did you mean "run"' stderr

@@ -38,3 +38,35 @@ case_unchecked_mutant() {
   grep -q '^next .* --mutant tp.no_resolution' stdout
   grep -q 'does not check ac5_termination' stderr
 }
+
+# Without bounds, the verdict is that of the highest complete search, which a command repeats.
+case_raised_bounds() {
+  echo '{"protocol": "raft", "nodes": 1}' >s.json
+  exits 0 "$ORDAIN" explore s.json --format json
+  holds 'r["complete"] and r["raised_bounds"]["timeouts"] > 2 and r["collision_odds"] > 10**6'
+  read -ra again < <(python3 -c 'import json; r = json.load(open("stdout"))
+print(r["states"], r["raised_bounds"]["repeat"])')
+  exits 0 "$ORDAIN" "${again[@]:2}"
+  holds "r['states'] == ${again[0]} and 'raised_bounds' not in r"
+  exits 1 "$ORDAIN" explore s.json --set /nodes=3 --mutant rf.revote --format json
+  holds 'r["raised_bounds"]["timeouts"] == 2'
+  exits 4 "$ORDAIN" explore s.json --set /nodes=3 --max-states 500
+}
+
+# A search that uses up the budget is not the one that passes.
+case_raising_budget() {
+  echo '{"protocol": "raft", "nodes": 3}' >s.json
+  exits 0 "$ORDAIN" explore s.json --format json
+  holds 'r["complete"] and r["raised_bounds"]["timeouts"] == 2'
+  holds 'r["raised_bounds"]["unfinished_timeouts"] == 3'
+  exits 0 "$ORDAIN" explore s.json --set /nodes=9 --format json
+  holds 'r["cut_by"] == "depth" and r["raised_bounds"]["depth"] == r["depth"]'
+}
+
+# Neither the threads nor the former choice of a reduction change a search.
+case_one_result() {
+  for option in --jobs=1 --jobs=7 --reduction=none --set=/explore/reduction=idle_deliveries; do
+    exits 0 "$ORDAIN" explore "$SCENARIOS/explore/raft_write.json" $option --format json
+    holds '(r["states"], r["transitions"]) == (10016, 21894)'
+  done
+}

@@ -61,7 +61,7 @@ case_options() {
   for option in --crashes=1 --all; do
     exits 2 "$ORDAIN" explore raft/short_story $option; prints 'only in model checking'
   done
-  for option in --faults=1 --runs=5 --time=1s --seed=2 --jobs=2; do
+  for option in --faults=1 --runs=5 --time=1s --seed=2; do
     exits 2 "$ORDAIN" explore raft $option; prints 'only on a story'
   done
   exits 2 "$ORDAIN" explore raft/short_story --faults 0
