@@ -14,7 +14,8 @@ constexpr int64_t kMillion = 1'000'000;
 int64_t Clock::ticks_since_base(Time now) const {
   const int64_t elapsed = now.ns - base_virtual_.ns;
   if (drift_ppm_ == 0) return elapsed;
-  return elapsed + static_cast<int64_t>(static_cast<int128>(elapsed) * drift_ppm_ / kMillion);
+  // Each step reads a clock. The two parts cannot overflow, so they need no slow 128-bit division.
+  return elapsed + elapsed / kMillion * drift_ppm_ + elapsed % kMillion * drift_ppm_ / kMillion;
 }
 
 LocalTime Clock::read(Time now) const {

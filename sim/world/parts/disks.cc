@@ -11,6 +11,7 @@ Disks::Disks(const DiskConfig& config, const Population& nodes)
   for (NodeId node(0); node.value < nodes.size(); ++node.value) {
     if (!nodes.table(node).uses_disk()) continue;
     index_.resize(nodes.size(), kNoDisk);
+    if (disks_.empty()) disks_.reserve(nodes.size() - node.value);  // growing would copy each disk
     index_[node.value] = static_cast<uint32_t>(disks_.size());
     disks_.emplace_back(node);
   }
