@@ -73,7 +73,7 @@ const std::vector<Library>& libraries() {
       {"boost/mp11", {"sim/", "protocols/", "tools/"}},
       {"boost/iterator", {"tools/programs/clusters/line_search.cc"}},
       {"boost/regex", {"tools/programs/clusters/line_search.cc"}},
-      {"boost/unordered", {"sim/base/number_map.h"}},
+      {"boost/unordered", {"sim/base/lookup_table.h", "sim/base/number_map.h"}},
       {"CLI/", {"tools/cli/"}},
       {"ordain/", {"tools/", "protocols/libraft/", "protocols/pbft/"}},
       {"raft.h", {"protocols/libraft/c_api.h"}},

@@ -292,15 +292,15 @@ StateHash GlobalModel::locals_after(StateWords state, const Move& move) const {
 
 // Two lists of violations become one only in the other function.
 std::optional<uint32_t> GlobalModel::with_invariants(StateWords state, const Move& move) const {
-  const auto found = checked_.find(locals_after(state, move));
-  if (found == checked_.end() || (found->second != 0 && move.violation != 0)) return std::nullopt;
-  return found->second + move.violation;
+  const uint32_t* found = checked_.find(locals_after(state, move));
+  if (found == nullptr || (*found != 0 && move.violation != 0)) return std::nullopt;
+  return *found + move.violation;
 }
 
 std::optional<uint32_t> GlobalModel::with_invariants(StateWords state, const Move& move) {
   const StateHash locals = locals_after(state, move);
-  auto found = checked_.find(locals);
-  if (found == checked_.end()) {
+  const uint32_t* found = checked_.find(locals);
+  if (found == nullptr) {
     std::vector<uint32_t> next;
     apply(state, move, next);
     std::vector<InspectedNode> views;
@@ -308,9 +308,9 @@ std::optional<uint32_t> GlobalModel::with_invariants(StateWords state, const Mov
       const LocalState& one = graph_.state(next[id.value]);
       views.push_back(inspect_node(graph_.steps().table(id), one.place, one.up, one.disk.get()));
     }
-    found = checked_.emplace(locals, graph_.ledgers().check_states(views)).first;
+    found = &checked_.add(locals, graph_.ledgers().check_states(views));
   }
-  return graph_.ledgers().combine(move.violation, found->second);
+  return graph_.ledgers().combine(move.violation, *found);
 }
 
 void GlobalModel::extend_tables() {

@@ -17,12 +17,12 @@
 // protocol's handlers and properties to fill those tables.
 #pragma once
 
-#include <boost/unordered/unordered_flat_map.hpp>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "sim/base/lookup_table.h"
 #include "sim/explore/exhaustive/state_hash.h"
 #include "sim/explore/exhaustive/step_graph.h"
 #include "sim/explore/exhaustive/symmetry.h"
@@ -154,7 +154,7 @@ class GlobalModel {
   std::vector<Route> routes_;
   std::vector<StateHash> ledger_keys_;
   // The invariants' violations for each combination of local states that they have checked.
-  boost::unordered_flat_map<StateHash, uint32_t> checked_;
+  LookupTable<StateHash, uint32_t> checked_;
 };
 
 }  // namespace ordain

@@ -56,7 +56,7 @@ const StepGraph::Step& StepGraph::take(uint32_t state, EventCode event) {
   const Outcome& last = outcomes_.back();
   step.is_idle = step.count == 1 && last.after == state && last.batch == Ledgers::kNothing &&
                  last.send_count == 0 && !last.failed;
-  return known_[(uint64_t{state} << 32) | event] = step;
+  return known_.add((uint64_t{state} << 32) | event, step);
 }
 
 uint32_t StepGraph::number(LocalState& state) {

@@ -2,12 +2,12 @@
 // messages, and what a state becomes under an event. The global search over them is integer work.
 #pragma once
 
-#include <boost/unordered/unordered_flat_map.hpp>
 #include <cstdint>
 #include <map>
 #include <vector>
 
 #include "sim/base/hash.h"
+#include "sim/base/lookup_table.h"
 #include "sim/explore/exhaustive/ledgers.h"
 #include "sim/explore/exhaustive/local_steps.h"
 #include "sim/explore/exhaustive/state_hash.h"
@@ -55,8 +55,7 @@ class StepGraph {
   };
   // Returns null if the step has not been taken. Valid until the next take().
   const Step* find(uint32_t state, EventCode event) const {
-    const auto found = known_.find((uint64_t{state} << 32) | event);
-    return found == known_.end() ? nullptr : &found->second;
+    return known_.find((uint64_t{state} << 32) | event);
   }
   // Calls the node's code. Requires that the step is new, and possible in that state.
   const Step& take(uint32_t state, EventCode event);
@@ -96,7 +95,7 @@ class StepGraph {
   std::vector<MessageKind> messages_;
   std::map<MessageId, uint32_t> known_messages_;
 
-  boost::unordered_flat_map<uint64_t, Step> known_;  // by state and event
+  LookupTable<uint64_t, Step> known_;  // by state and event
   std::vector<Outcome> outcomes_;
   std::vector<uint32_t> sends_;
   std::map<std::array<uint32_t, 3>, Violation> failures_;  // by state, event and outcome
