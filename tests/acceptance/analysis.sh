@@ -38,7 +38,7 @@ sources_alone() {
 
 # CI compiles the tests with Clang. All of them are tried, since few units have many files each.
 tests_with_gcc() {
-  cmake --preset release -B "$work/gcc" --log-level=WARNING >/dev/null &&
+  CXX=g++ cmake --preset release -B "$work/gcc" --log-level=WARNING >/dev/null &&
     objects_in "$work/gcc" '^tests/.*(tests_|visits|fuzz_|_unoptimised|_mutants)[^/]*\.dir/' |
     compile "$work/gcc"
 }

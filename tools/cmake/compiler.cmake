@@ -23,6 +23,9 @@ endif()
 
 # No build type defines NDEBUG: assertions cost little here and stay on in every build.
 set(CMAKE_CXX_FLAGS_RELEASE "-O3")
+if(CMAKE_CXX_COMPILER_ID MATCHES Clang)  # its -O3 takes longer, and fuzzes no faster
+  set(CMAKE_CXX_FLAGS_RELEASE "-O2")
+endif()
 set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O2 -g")
 if(PROJECT_IS_TOP_LEVEL)  # an enclosing project keeps its debug information
   set(CMAKE_CXX_FLAGS_DEBUG "-O0")

@@ -9,20 +9,27 @@ set(ordain_linked_first "")
 set(ordain_optimised_in_archive "")
 
 if(ordain_release)
-  ordain_layer_part(sim_export sim_run sim/run/export)
-  ordain_layer_part(sim_explain sim_explore sim/explore/cause sim/explore/counterexample
-    sim/explore/record sim/explore/shrink sim/explore/variations)
-  # These read input or wait for processes, or are no faster with -O3, which takes twice as long.
-  ordain_own_options(-O1 sim_export sim_scenario sim_explain sim_program sim_platform
-    protocols_adapter protocols_libraft protocols_cluster protocols_maelstrom protocols_commit
-    protocols_sharding protocols_pbft tools_process tools_api tools_explorer tools_runner tools_live)
-  # These work once for a command or for a run of programs. -Og compiles a quarter faster than -O1.
-  ordain_own_options(-Og tools_files tools_report tools_new tools_cli cli_simulator tools_programs
-    tools_clusters tools_grader tools_explorer_server cli_whole)
+  # These work once for a command or for a run of programs, so they compile as in the quick build.
+  ordain_own_options(${ordain_quick} tools_files tools_report tools_new tools_cli cli_simulator
+    tools_programs tools_clusters tools_grader tools_explorer_server cli_whole)
   set(ordain_linked_first sim_base sim_fault sim_run ${event_loop})
-  # GCC stops inlining when a unit has grown by 40 %, which a large one has before its hot loops.
-  if(CMAKE_UNITY_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
-    ordain_own_options(--param=inline-unit-growth=300 ${event_loop})
+  if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+    ordain_layer_part(sim_export sim_run sim/run/export)
+    ordain_layer_part(sim_explain sim_explore sim/explore/cause sim/explore/counterexample
+      sim/explore/record sim/explore/shrink sim/explore/variations)
+    # These read input or wait for processes, or are no faster with -O3, which takes twice as long.
+    ordain_own_options(-O1 sim_export sim_scenario sim_explain sim_program sim_platform
+      protocols_adapter protocols_libraft protocols_cluster protocols_maelstrom protocols_commit
+      protocols_sharding protocols_pbft tools_process tools_api tools_explorer tools_runner tools_live)
+    # GCC stops inlining when a unit has grown by 40 %, which a large one has before its hot loops.
+    if(CMAKE_UNITY_BUILD)
+      ordain_own_options(--param=inline-unit-growth=300 ${event_loop})
+    endif()
+  else()
+    list(APPEND ordain_linked_first sim_check sim_scenario sim_explore)
+    # It reads each line of a server's log. A precompiled header must have its user's options.
+    set_source_files_properties(tools/programs/clusters/line_search.cc
+      PROPERTIES COMPILE_OPTIONS -O2 SKIP_PRECOMPILE_HEADERS ON)
   endif()
 elseif(CMAKE_BUILD_TYPE MATCHES "^(Quick|First)$")
   ordain_own_options(-O1 sim_base)  # xxHash 0.8.2 forces inlining that GCC cannot do at -Og

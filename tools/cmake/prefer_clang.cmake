@@ -1,5 +1,5 @@
-# The toolchain of the preset `quick`: $CXX, or else Clang, which compiles unoptimised code fastest,
-# or else the system's compiler.
+# The toolchain of the presets `quick` and `release`: $CXX, or else Clang, or else the system's
+# compiler. Clang compiles Ordain much faster than GCC, and its optimised code is as fast.
 if(NOT CMAKE_CXX_COMPILER AND "$ENV{CXX}" STREQUAL "")
   execute_process(COMMAND clang++ -dumpversion OUTPUT_VARIABLE clang_version ERROR_QUIET)
   if(clang_version VERSION_GREATER_EQUAL 14)

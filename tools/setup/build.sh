@@ -32,9 +32,9 @@ want_libdw() {
   (need libdw-dev) || say "continuing; reports will name the function of a stall, but not its line"
 }
 
-# Installs a compiler and the libraries. The quick build does without Clang if apt has none.
+# Installs a compiler and the libraries. A build does without Clang if apt has none.
 need_toolchain() {
-  if [[ $preset =~ ^(quick|first)$ && -z ${CXX:-} ]] && { available clang || may_install; }; then
+  if [[ $preset =~ ^(quick|first|release|first-fuzz)$ && -z ${CXX:-} ]] && { available clang || may_install; }; then
     local compiler=(clang)
     available clang || compiler+=(lld) # it links faster, but is no reason to ask for root
     ! (need "${compiler[@]}" "${library_needs[@]}") || return 0
