@@ -99,6 +99,22 @@ TEST(Payload, HasTheSameHashAndWeightIfTheyAreComputedLater) {
   EXPECT_EQ(make().bytes(), eager.bytes());
 }
 
+struct CountsEncodings {
+  static inline int encodings = 0;
+  static void encode(Encoder& /*out*/) { ++encodings; }
+  static void write_json(JsonWriter& out) { out.null(); }
+};
+
+TEST(Payload, ALazyOneIsEncodedOnceAndOnlyOnDemand) {
+  CountsEncodings::encodings = 0;
+  const detail::LazyHashes lazy;
+  const Payload payload = Payload::make(CountsEncodings{});
+  EXPECT_EQ(CountsEncodings::encodings, 0);
+  EXPECT_NE(payload.hash(), 0U);
+  EXPECT_EQ(payload.bytes(), 0U);
+  EXPECT_EQ(CountsEncodings::encodings, 1);
+}
+
 TEST(Payload, CopiesShareOneBodyWhichEndsWithTheLast) {
   {
     Payload first = Payload::make(Counted(5));

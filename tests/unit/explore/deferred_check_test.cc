@@ -41,15 +41,9 @@ volatile uint64_t runs_begun = 0;  // in this process
 
 // Nothing reads its number, so only a digest depends on it.
 struct Note {
-  static inline uint64_t encodings = 0;
   uint64_t number = 0;
-
-  void encode(Encoder& out) const {
-    ++encodings;
-    out.word(number);
-  }
-  void write_json(JsonWriter& out) const { ordain::write_json(out, number); }
 };
+BOOST_DESCRIBE_STRUCT(Note, (), (number))
 
 // Writes a register and reads it, with a flaw in half of the runs. Then it ends as it is told to.
 struct Reader {
@@ -258,11 +252,7 @@ TEST(DeferredCheck, APassingRunIsMadeOnce) {
   EXPECT_EQ(runs_begun + 0, 1U);
 }
 
-TEST(DeferredCheck, APassingRunEncodesNoMessage) {
-  Note::encodings = 0;
-  EXPECT_EQ(first_run("").verdict, Verdict::pass);
-  EXPECT_EQ(Note::encodings, 0U);
-}
+TEST(DeferredCheck, APassingRunComputesNoDigest) { EXPECT_EQ(first_run("").digest, Digest128{}); }
 
 TEST(DeferredCheck, AFailingRunGetsTheDigestOfItsSeed) {
   const std::string config = R"("ending": "throws")";

@@ -25,7 +25,7 @@ TEST(ShrinkJobs, TheNumberOfJobsChangesNothing) {
       ShrinkOptions options;
       options.jobs = jobs;
       options.max_replays = most;
-      Search search(toy.judge(), toy.start, toy.trial(toy.start), options);
+      shrinking::Search search(toy.judge(), toy.start, toy.trial(toy.start), options);
       run_passes(search);
       const std::string end =
           write_value_inline(search.best()) + " " + std::to_string(search.replays());
@@ -47,7 +47,7 @@ TEST(ShrinkJobs, ABudgetOfEventsEndsAtTheSameCandidate) {
     for (const unsigned jobs : {1u, 2u, 8u}) {
       ShrinkOptions options;
       options.jobs = jobs;
-      Search search(toy.judge(), toy.start, toy.trial(toy.start), options);
+      shrinking::Search search(toy.judge(), toy.start, toy.trial(toy.start), options);
       search.share_work(events);
       EXPECT_FALSE(run_passes(search));
       EXPECT_LE(search.replays(), events / 10);
@@ -68,7 +68,7 @@ TEST(ShrinkJobs, DrawsEndAlikeToo) {
   for (const unsigned jobs : {1u, 2u, 7u}) {
     ShrinkOptions options;
     options.jobs = jobs;
-    Search search(toy.judge(), toy.start, toy.trial(toy.start), options);
+    shrinking::Search search(toy.judge(), toy.start, toy.trial(toy.start), options);
     fresh_draws(search);
     EXPECT_GT(search.improvements(), 1u);
     const std::string end =
