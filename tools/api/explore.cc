@@ -211,6 +211,17 @@ Conclusion conclude_search(const Scenario& scenario, const ExploreResult& result
 
 namespace {
 
+// A caller of the library may have set them without the tree.
+bool has_given_bounds(const Scenario& scenario) {
+  for (const std::string key : {"timeouts", "timers", "depth", "max_states", "order"}) {
+    if (scenario.tree.at_pointer("/explore/" + key) != nullptr) return true;
+  }
+  const ExploreSpec &given = scenario.explore, usual;
+  return given.timeouts != usual.timeouts || !given.timers.by_name.empty() ||
+         given.depth != usual.depth || given.max_states != usual.max_states ||
+         given.order != usual.order;
+}
+
 // The searches of one scenario, under its own bounds or under rising ones.
 class ModelCheck {
  public:
@@ -245,10 +256,8 @@ ExploreOutcome ModelCheck::run() {
   std::optional<OutputFile> file;  // tries the path before the search, and keeps a pipe open
   if (!options_.save_as.empty()) file.emplace("--save-repro", options_.save_as, bounded_.source);
   if (options_.on_start) options_.on_start(bounded_);
-  for (const std::string key : {"timeouts", "timers", "depth", "max_states", "order"}) {
-    if (bounded_.tree.at_pointer("/explore/" + key) != nullptr) return judged(search());
-  }
-  return raise_bounds();
+  // A later violation may need more timeouts than the first, at which the raising would stop.
+  return has_given_bounds(bounded_) || options_.all_properties ? judged(search()) : raise_bounds();
 }
 
 // Returns the first search that finds something, or else the last one that is complete.
@@ -260,9 +269,13 @@ ExploreOutcome ModelCheck::raise_bounds() {
     ExploreOutcome next = search(kRaisingBudget);
     const ExploreResult& result = next.result;
     const bool is_clean = result.violations.empty() && result.undecided.empty();
-    if (is_clean && result.cut == CutBy::max_states) {
+    if (result.cut == CutBy::max_states || result.cut == CutBy::memory)
       raised.unfinished_timeouts = timeouts;
-      if (last && last->status == Status::passed) break;
+    const bool found_nothing =
+        result.violations.empty() && (is_clean || result.cut == CutBy::memory);
+    if (raised.unfinished_timeouts && found_nothing && last && last->status == Status::passed)
+      break;
+    if (raised.unfinished_timeouts && is_clean) {
       bounded_.explore.depth = {std::clamp(result.depth, 1U, Bound::kMost)};
       last = judged(search());
       break;

@@ -63,6 +63,13 @@ case_raising_budget() {
   holds 'r["cut_by"] == "depth" and r["raised_bounds"]["depth"] == r["depth"]'
 }
 
+# The second and third violation need more timeouts than the first.
+case_all_raises_no_bound() {
+  echo '{"protocol": "2pc", "nodes": 3, "clients": {"count": 1}, "explore": {"operations": 1}}' >s.json
+  exits 1 "$ORDAIN" explore s.json --all --mutant tp.heuristic_commit --format json
+  holds '"raised_bounds" not in r and len(r["violations"]) > 1'
+}
+
 # Neither the threads nor the former choice of a reduction change a search.
 case_one_result() {
   for option in --jobs=1 --jobs=7 --reduction=none --set=/explore/reduction=idle_deliveries; do
