@@ -43,10 +43,18 @@ tests_with_gcc() {
     compile "$work/gcc"
 }
 
+# CI optimises the product with GCC, but `./dev build` prefers Clang.
+optimised_with_clang() {
+  CXX=clang++ cmake --preset first-fuzz -B "$work/clang" --log-level=WARNING >/dev/null &&
+    ninja -C "$work/clang" -j "$(tools/setup/jobs)" --quiet ordain &&
+    ORDAIN_OTHER_BUILDS=$work/clang/ordain ./dev test determinism -R OtherCompilers
+}
+
 line "lint with Clang's static analyzer" ./dev lint --deep --part "$part"
 line 'each header compiles alone' headers_alone
 line 'each source file compiles alone' sources_alone
 line 'GCC compiles the tests' tests_with_gcc
+full_line "Clang's optimised program has the digest of every scenario" optimised_with_clang
 
 # compiles_with COMPILER: builds the whole program, which must give the README's digest.
 compiles_with() {
