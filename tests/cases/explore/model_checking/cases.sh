@@ -65,7 +65,8 @@ case_raising_budget() {
 
 # The second and third violation need more timeouts than the first.
 case_all_raises_no_bound() {
-  echo '{"protocol": "2pc", "nodes": 3, "clients": {"count": 1}, "explore": {"operations": 1}}' >s.json
+  echo '{"protocol": "2pc", "nodes": 3, "explore": {"operations": 1},
+    "clients": {"count": 2, "workload": "bank", "accounts": 2, "audits": "0%"}}' >s.json
   exits 1 "$ORDAIN" explore s.json --all --mutant tp.heuristic_commit --format json
   holds '"raised_bounds" not in r and len(r["violations"]) > 1'
 }
