@@ -22,7 +22,7 @@ set(unit_runner_links tools_programs protocols)  # the merged unit of the tools 
 set(unit_variations_links sim_explore)
 set(unit_line_counters_links sim_explore)
 set(tidy_links tests_outside)
-set(jobs_links sim_explore protocols_raft)
+set(jobs_links tests_support sim_explore protocols_raft)
 foreach(name unit_disk unit_fault unit_net unit_world)
   set(${name}_links tests_support)
 endforeach()

@@ -1,8 +1,8 @@
 #include "sim/check/order/sequential_search.h"
 
 #include <algorithm>
-#include <boost/unordered/unordered_flat_set.hpp>
 
+#include "sim/base/lookup_table.h"
 #include "sim/base/rng.h"
 #include "sim/check/lin/compile.h"
 #include "sim/check/order/sequential_clients.h"
@@ -12,7 +12,7 @@ namespace {
 
 constexpr uint32_t kNoValue = lin::kIllegal;
 // An estimate, so that the verdict does not depend on how a version of Boost grows its tables.
-constexpr uint64_t kBytesPerConfiguration = 48;
+constexpr uint64_t kBytesPerConfiguration = 72;
 
 struct ClientStep {
   lin::Op op;
@@ -201,7 +201,7 @@ class SequentialSearch {
 
   // Returns whether it has found an order. If not, spent_ tells whether it has tried all.
   bool search(bool keeps_real_time, const lin::Limits& limits) {
-    boost::unordered_flat_set<std::pair<uint64_t, uint64_t>> seen;
+    LookupTable<std::pair<uint64_t, uint64_t>, bool> seen;
     spent_ = lin::Spent::Nothing;
     undo_to(0);
     place_pure_steps();
@@ -214,7 +214,9 @@ class SequentialSearch {
         continue;
       }
       place_pure_steps();
-      if (seen.insert(hash_).second) path.push_back({trail_.size()});
+      if (seen.find(hash_) != nullptr) continue;
+      seen.add(hash_, true);
+      path.push_back({trail_.size()});
     }
     return true;
   }

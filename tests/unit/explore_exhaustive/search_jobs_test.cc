@@ -1,5 +1,4 @@
 // The search has one result on any number of threads, and calls a protocol on one of them only.
-#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include <csignal>
@@ -15,6 +14,7 @@
 #include "tests/support/plain_search.h"
 #include "tests/support/puppet.h"
 #include "tests/support/two_phase.h"
+#include "tools/report/format.h"
 
 namespace ordain {
 namespace {

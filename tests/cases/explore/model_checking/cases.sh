@@ -65,10 +65,10 @@ case_raising_budget() {
 
 # The second and third violation need more timeouts than the first.
 case_all_raises_no_bound() {
-  echo '{"protocol": "2pc", "nodes": 3, "explore": {"operations": 1},
-    "clients": {"count": 2, "workload": "bank", "accounts": 2, "audits": "0%"}}' >s.json
+  sed '/"expect"/d; s/"seed": 1,/"seed": 1/; s/"operations": 2, "crashes.*}/"operations": 1}/' \
+    "$SCENARIOS/explore/two_phase_commit.json" >s.json
   exits 1 "$ORDAIN" explore s.json --all --mutant tp.heuristic_commit --format json
-  holds '"raised_bounds" not in r and len(r["violations"]) > 1'
+  holds '"raised_bounds" not in r and len(r["violations"]) == 3'
 }
 
 # Neither the threads nor the former choice of a reduction change a search.
