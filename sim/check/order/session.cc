@@ -37,24 +37,20 @@ struct Source {
 
 class Session {
  public:
-  Session(const History& history, Guarantee guarantee)
+  Session(const History& history, Guarantee asked)
       : history_(history),
-        guarantee_(guarantee),
+        asked_(asked),
         registers_(register_history(history)),
-        graph_(static_cast<uint32_t>(registers_.accesses.size())),
-        known_(registers_.keys) {}
+        graph_(static_cast<uint32_t>(registers_.accesses.size())) {}
 
   Verdict run() {
     for (const Access& access : registers_.accesses)
       if (access.reads && access.from == kNone)
         found({access.source},
               history_.describe(access.source) + " read a value that was never written");
-    if (guarantee_ == Guarantee::MonotonicReads || guarantee_ == Guarantee::ReadYourWrites) {
-      for (const std::vector<uint32_t>& session : registers_.sessions) follow_own(session);
-    } else {
-      for (uint32_t a = 0; a < registers_.accesses.size(); ++a) extend_prefix(a);
-      source_of_.assign(registers_.sessions.size(), sources_.end());
-      for (const std::vector<uint32_t>& session : registers_.sessions) follow_others(session);
+    for (const Guarantee each : kGuarantees) {
+      if (each != Guarantee::AllTogether && (each == asked_ || asked_ == Guarantee::AllTogether))
+        add_statements(each);
     }
     if (out_.findings.empty()) report(graph_.cycle());
     if (!out_.findings.empty()) out_.holds = Holds::No;
@@ -67,7 +63,7 @@ class Session {
 
   void found(std::vector<uint32_t> operations, std::string words) {
     if (out_.findings.size() < kMostFindings)
-      out_.findings.push_back({name_of(guarantee_), std::move(operations), std::move(words)});
+      out_.findings.push_back({name_of(asked_), std::move(operations), std::move(words)});
   }
 
   Known& known_of(const Access& access) {
@@ -76,6 +72,7 @@ class Session {
     return known;
   }
 
+  void add_statements(Guarantee guarantee);
   void not_older(const Known& known, uint32_t read);
   void follow_own(const std::vector<uint32_t>& session);
   void extend_prefix(uint32_t a);
@@ -85,7 +82,8 @@ class Session {
   void report(const std::vector<VersionGraph::Link>& cycle);
 
   const History& history_;
-  const Guarantee guarantee_;
+  const Guarantee asked_;
+  Guarantee guarantee_{};  // whose statements are being added
   const RegisterHistory registers_;
   VersionGraph graph_;
   std::vector<Known> known_;  // by key
@@ -95,6 +93,20 @@ class Session {
   std::vector<std::list<Source>::iterator> source_of_;  // by session
   Verdict out_;
 };
+
+void Session::add_statements(Guarantee guarantee) {
+  guarantee_ = guarantee;
+  known_.assign(registers_.keys, {});
+  prefixes_.clear();
+  prefixes_of_.clear();
+  if (guarantee_ == Guarantee::MonotonicReads || guarantee_ == Guarantee::ReadYourWrites) {
+    for (const std::vector<uint32_t>& session : registers_.sessions) follow_own(session);
+  } else {
+    for (uint32_t a = 0; a < registers_.accesses.size(); ++a) extend_prefix(a);
+    source_of_.assign(registers_.sessions.size(), sources_.end());
+    for (const std::vector<uint32_t>& session : registers_.sessions) follow_others(session);
+  }
+}
 
 void Session::not_older(const Known& known, uint32_t read) {
   const Access& access = registers_.accesses[read];
@@ -211,9 +223,11 @@ const char* name_of(Guarantee guarantee) {
     case Guarantee::ReadYourWrites:
       return "read_your_writes";
     case Guarantee::WritesFollowReads:
+      return "writes_follow_reads";
+    case Guarantee::AllTogether:
       break;
   }
-  return "writes_follow_reads";
+  return "all_together";
 }
 
 Verdict check_session(const History& history, Guarantee guarantee) {

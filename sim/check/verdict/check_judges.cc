@@ -146,7 +146,10 @@ Judgement judge_session(const CheckRequest&, History history) {
   out.operations = out.history.operations.size();
   out.answer = Answer::Holds;
   for (const check::order::Guarantee guarantee : check::order::kGuarantees) {
-    const auto verdict = check::order::check_session(out.history, guarantee);
+    const bool follows =
+        guarantee == check::order::Guarantee::AllTogether && out.answer == Answer::Violated;
+    const auto verdict = follows ? check::order::Verdict{check::order::Holds::No, {}}
+                                 : check::order::check_session(out.history, guarantee);
     const bool holds = verdict.holds == check::order::Holds::Yes;
     if (!holds) out.answer = Answer::Violated;
     out.levels.emplace_back(check::order::name_of(guarantee),

@@ -221,6 +221,10 @@ bool has_seen_successor(const std::vector<Touch>& all, size_t a, size_t b) {
 
 // Whether the guarantee forbids that the version of `b` is older than that of `a`.
 bool binds(Guarantee guarantee, const std::vector<Touch>& all, size_t a, size_t b) {
+  if (guarantee == Guarantee::AllTogether) {
+    return std::any_of(std::begin(kGuarantees), std::end(kGuarantees),
+                       [&](Guarantee each) { return each != guarantee && binds(each, all, a, b); });
+  }
   const bool in_session = a < b && all[a].client == all[b].client;
   if (guarantee == Guarantee::MonotonicReads) return in_session && !all[a].writes && !all[b].writes;
   if (guarantee == Guarantee::ReadYourWrites) return in_session && all[a].writes;
@@ -253,11 +257,14 @@ bool has_version_order(Guarantee guarantee, const std::vector<Touch>& all, int k
 
 TEST(SessionOracle, AgreesOnEachGuarantee) {
   const uint32_t runs = test::sample(1000, 10'000);
-  std::array<uint32_t, 4> refuted{};  // other than by a value that was never written
+  uint32_t only_together = 0;
+  std::array<uint32_t, std::size(kGuarantees)>
+      refuted{};  // other than by a value that was never written
   for (uint32_t seed = 0; seed < runs; ++seed) {
     const Acts acts = ActGenerator(seed, {}).run(11 + static_cast<int>(seed % 4));
     const History history = history_of_acts(acts, false);
     const std::vector<Touch> all = touches_of(acts);
+    bool held_so_far = true;
     for (const Guarantee guarantee : kGuarantees) {
       const bool holds =
           has_version_order(guarantee, all, 0) && has_version_order(guarantee, all, 1);
@@ -266,8 +273,11 @@ TEST(SessionOracle, AgreesOnEachGuarantee) {
           << name_of(guarantee) << ", seed " << seed;
       if (!holds && verdict.findings.at(0).operations.size() > 1)
         ++refuted[static_cast<size_t>(guarantee)];
+      if (guarantee == Guarantee::AllTogether && held_so_far && !holds) ++only_together;
+      held_so_far &= holds;
     }
   }
+  EXPECT_GT(only_together, 0U);
   for (const uint32_t count : refuted) {
     EXPECT_GT(count, runs / 50);
     EXPECT_LT(count, runs / 2);
