@@ -112,6 +112,8 @@ Blocks raised_rows(const ExploreReport& report) {
   std::string text = "no bound was given, so timeouts were raised from 0";
   if (const auto& more = report.raised->unfinished_timeouts)
     text += fmt::format("; the budget ended before a whole search with --timeouts {}", *more);
+  if (report.result.cut == CutBy::interrupted && report.scenario.explore.timeouts.most > 0)
+    text += "; the searches with fewer timeouts were complete, and found no violation";
   return row("", text) + command_row("repeat", report.repeat);
 }
 
