@@ -92,11 +92,13 @@ TEST(OrderTest, EachSessionGuaranteeHasAHistoryThatRefutesItAlone) {
       {Guarantee::ReadYourWrites, {"0 w x 1", "0 r x nil"}},
       {Guarantee::MonotonicWrites, {"0 w x 1", "0 w y 2", "1 r y 2", "1 r x nil"}},
       {Guarantee::WritesFollowReads, {"0 w x 1", "1 r x 1", "1 w y 2", "2 r y 2", "2 r x nil"}},
+      {Guarantee::AllTogether, {"0 w x 1", "0 w x 2", "1 r x 2", "1 r x 1"}},
   };
   for (const Row& row : table)
     for (const Guarantee guarantee : order::kGuarantees)
-      EXPECT_EQ(session(history_of(row.lines), guarantee),
-                guarantee == row.refuted ? Holds::No : Holds::Yes)
+      EXPECT_EQ(
+          session(history_of(row.lines), guarantee),
+          guarantee == row.refuted || guarantee == Guarantee::AllTogether ? Holds::No : Holds::Yes)
           << name_of(row.refuted) << " judged for " << name_of(guarantee);
 }
 
