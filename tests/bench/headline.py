@@ -59,15 +59,6 @@ def shrinking():
             f"{seconds(median_cost([*fuzz, '--no-shrink'], 1).seconds)} without shrinking")
 
 
-def model_checking():
-    def search(jobs):
-        report = work.measure(["explore", "paxos", f"--jobs={jobs}"]).report
-        return report["wall_ms"] / 1000, report["states"]
-    (one, _), (two, states) = running.paired(search, (1, 2), ROUNDS, statistics.median_low)
-    return (f"Model-check the {states:,} states of `paxos_synod` with two threads",
-            f"{seconds(two)} elapsed", f"{seconds(one)} with one")
-
-
 def register_history(operations, clients, keys):
     """Yields a linearizable history, in which each operation takes effect as it completes."""
     rng, values, pending = random.Random(1), {}, {}
@@ -148,7 +139,7 @@ def grading():
 
 FIGURES = {
     "event": event, "raft": raft, "workers": workers, "shrinking": shrinking,
-    "model_checking": model_checking, "history": history,
+    "history": history,
     "python": lambda: broadcast("Python", 3, 10),
     "go": lambda: broadcast("Go", 25, 100),
     "restarts": lambda: pair("Test 3 Python nodes for 20 runs with kills", work.restarts(),
