@@ -36,7 +36,7 @@ RunOutcome run_saved_schedule(const Registry& registry, const PreparedRun& prepa
   RunOutcome out = run_summarized(registry, prepared, options, summary);
   if (out.status != Status::undecided || !may_lack_results(out)) return out;
   Tally tally(out.scenario, Tally::Kind::shrunk);
-  tally.add(std::move(summary));
+  tally.add(summary);
   Conclusion excused = conclude(tally.finish());
   excused.summary = excused.passed() ? "no property is violated" : out.conclusion.summary;
   set_conclusion(out, std::move(excused));

@@ -211,7 +211,7 @@ TestRun TestRecorder::run(api::RunOptions options, const std::function<void(Test
   if (!outcome.result.undecided.empty()) summary.undecided = outcome.result.undecided;
   // A search also lists a violation that the scenario expects, so that it gets a repro.
   Tally tally(outcome.scenario, outcome.violation() ? Tally::Kind::search : Tally::Kind::single);
-  tally.add(std::move(summary));
+  tally.add(summary);
   out_.tally = tally.finish();
   if (!out_.tally.failures.empty()) out_.saved.failure = out_.tally.failures.front();
   on_result(out_);
