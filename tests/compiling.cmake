@@ -11,8 +11,9 @@ function(ordain_test_code target)
     target_precompile_headers(${target} REUSE_FROM tests_outside)
   endif()
   if(ORDAIN_TESTS_CLANG AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+    ordain_launcher(launcher Clang)
     set_property(TARGET ${target} PROPERTY CXX_COMPILER_LAUNCHER
-      ${PROJECT_SOURCE_DIR}/tools/cmake/other_compiler ${CMAKE_CXX_COMPILER_LAUNCHER} clang++ --)
+      ${PROJECT_SOURCE_DIR}/tools/cmake/other_compiler ${launcher} clang++ --)
     # The first two let Clang ignore GCC's own options, and the last is for ccache.
     target_compile_options(${target} PRIVATE -Qunused-arguments -Wno-unknown-warning-option -O0
       -fpch-instantiate-templates "SHELL:-Xclang -fno-pch-timestamp")

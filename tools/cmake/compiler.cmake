@@ -92,7 +92,7 @@ endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
   add_compile_options("SHELL:-Xclang -fno-pch-timestamp")  # or ccache would miss
 endif()
-# Messages must not depend on where the clone lies (ccache makes the paths relative).
+# Messages must not depend on where the clone lies (ccache may make the paths relative).
 cmake_path(RELATIVE_PATH PROJECT_SOURCE_DIR BASE_DIRECTORY ${PROJECT_BINARY_DIR} OUTPUT_VARIABLE up)
 add_compile_options(-ffile-prefix-map=${PROJECT_SOURCE_DIR}/= -ffile-prefix-map=${up}/=)
 
@@ -119,11 +119,22 @@ endif()
 if(NOT DEFINED CCACHE)
   find_program(CCACHE ccache)
 endif()
+# ordain_launcher(OUT COMPILER_ID): the words that go before this compiler's command.
+function(ordain_launcher out compiler)
+  set(words "")
+  if(CCACHE)
+    # Precompiled headers need the sloppiness. They also need the depend mode: GCC's #pragma once knows
+    # a header by its bytes, so ccache must notice a changed comment. That mode skips the preprocessor.
+    set(words CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1 CCACHE_NAMESPACE=depend
+      CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
+    # Clones share only GCC's results. Clang's precompiled headers name their sources by absolute paths.
+    if(compiler STREQUAL GNU)
+      list(PREPEND words CCACHE_BASEDIR=${PROJECT_SOURCE_DIR})
+    endif()
+    list(PREPEND words ${CMAKE_COMMAND} -E env)
+  endif()
+  set(${out} ${words} PARENT_SCOPE)
+endfunction()
 if(CCACHE)
-  # Precompiled headers need the sloppiness. They also need the depend mode: GCC's #pragma once knows
-  # a header by its bytes, so ccache must notice a changed comment. That mode skips the preprocessor.
-  set(CMAKE_CXX_COMPILER_LAUNCHER
-    ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1
-    CCACHE_DEPEND=1 CCACHE_NAMESPACE=depend
-    CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
+  ordain_launcher(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_CXX_COMPILER_ID})
 endif()
