@@ -447,5 +447,30 @@ class ReleaseCheck(unittest.TestCase):
             self.assertIn(f"release.txt: side has the {problem}", output)
 
 
+@unittest.skipUnless(shutil.which("ccache") and shutil.which("clang++"), "needs ccache and Clang")
+class CompilerCache(unittest.TestCase):
+    def test_gives_no_clone_the_precompiled_header_of_another(self):
+        files = {"CMakeLists.txt": f"""cmake_minimum_required(VERSION 3.25)
+                     project(p CXX)
+                     include(tools/cmake/compiler.cmake)
+                     include({SETUP.parents[1]}/tests/compiling.cmake)
+                     set(ORDAIN_TESTS_CLANG ON)
+                     set(ordain_engine_headers <id.h>)
+                     add_library(tests_outside OBJECT p.cc)
+                     ordain_test_code(tests_outside)""",
+                 "id.h": "#pragma once\nstruct Id {};\n"}
+        with tempfile.TemporaryDirectory() as folder:
+            environment = {**os.environ, "CCACHE_DIR": f"{folder}/cache", "CXX": "g++"}
+            for name in ("first", "second"):
+                clone = Path(folder, name)
+                shutil.copytree(SETUP.parent / "cmake", clone / "tools/cmake")
+                for file, text in {**files, "p.cc": f'#include "id.h"\nId {name};\n'}.items():
+                    (clone / file).write_text(text)
+                done = subprocess.run(  # ccache does not trust a file of this second
+                    "cmake -B build -G Ninja && sleep 1 && cmake --build build", shell=True,
+                    cwd=clone, env=environment, capture_output=True, text=True, check=False)
+                self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+
+
 if __name__ == "__main__":
     unittest.main()
