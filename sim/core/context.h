@@ -34,6 +34,7 @@ struct CtxSource {
   Duration clock_offset{};  // what skew, jumps and freezes have added to `now`
   const ProgramMachine* program_machines = nullptr;      // by node in the world; may be null
   const std::vector<NodeId>* healthy_servers = nullptr;  // only in on_liveness_phase
+  uint32_t incarnation = 0;  // only at a start; each start of a node has a higher one
 };
 
 class Ctx {

@@ -14,7 +14,9 @@
 //     N(const Config&, NodeId self);                 // a fresh node
 //     static N recover(const Config&, NodeId self, const Durable&);   // at each restart
 //     void on_start(Ctx&);                           // at each start and restart
-//     void on(const A&, NodeId from, Ctx&);          // one a message
+//     void on(const A&, NodeId from, Ctx&);          // one a message; for a request (request.h),
+//                                                    //   it returns the reply
+//     Procedures procedures;                         // optional (procedures.h)
 //     void on_timer(Timer, Ctx&);  or  void on_timer(Timer, uint64_t key, Ctx&);
 //     void on_kill(Ctx&);                            // its process was killed; until its restart
 //                                                    //   it gets messages, to answer as its kernel
@@ -38,6 +40,7 @@
 #include "sim/core/message_shape.h"
 #include "sim/core/mutant.h"
 #include "sim/core/node_hooks.h"
+#include "sim/core/procedures.h"
 #include "sim/core/state_shape.h"
 
 namespace ordain {
@@ -119,6 +122,11 @@ class NodeTable {
   std::vector<Slip> slips_;
 };
 
+inline bool runs_procedures(const NodeTable& table) {
+  return table.pick_count() > 0 &&
+         table.pick_name(table.pick_count() - 1) == detail::kProcedurePick;
+}
+
 namespace detail {
 
 template <class E>
@@ -161,14 +169,47 @@ constexpr uint8_t enumerator_count() {
   }
 }
 
+template <class N>
+constexpr uint8_t own_timers() {
+  if constexpr (HasTimer<N>) return enumerator_count<typename N::Timer>();
+  return 0;
+}
+template <class N>
+constexpr uint8_t own_picks() {
+  if constexpr (requires { typename N::Pick; }) return enumerator_count<typename N::Pick>();
+  return 0;
+}
+
+template <class M, class N>
+void start_handler(N& node, const Payload& message, NodeId from) {
+  static_assert(
+      requires(Flow<N> & flow) { N::on(message.as<M>(), from, flow); },
+      "a procedure is a static or free function, because it is repeated: it reaches its node "
+      "through flow.call()");
+  static_assert(RunsProcedures<N>, "a node with procedures has a member `Procedures procedures;`");
+  if constexpr (RunsProcedures<N>) node.procedures.handle(Handling<N, M>::kType, message, from);
+}
+
 // Calls node.on(message, ...) if the payload is an M.
 template <class M, class N>
 bool deliver_as(N& node, const Payload& message, NodeId from, Context<N>& ctx) {
-  static_assert(
-      requires { node.on(message.as<M>(), from, ctx); },
-      "a node handles each of its Messages: void on(const Message&, NodeId from, Ctx&)");
   if (!message.is<M>()) return false;
-  node.on(message.as<M>(), from, ctx);
+  if constexpr (requires { node.on(message.as<M>(), from, ctx); }) {
+    if constexpr (!Request<M>) {
+      node.on(message.as<M>(), from, ctx);
+    } else if constexpr (std::is_void_v<decltype(node.on(message.as<M>(), from, ctx))>) {
+      if (message.call() != 0) refuse_request(message, type_name<N>(), true);
+      node.on(message.as<M>(), from, ctx);
+    } else {
+      send_reply(message, from, reply_payload<M>(node.on(message.as<M>(), from, ctx)), ctx);
+    }
+  } else if constexpr (requires(Flow<N> & flow) { node.on(message.as<M>(), from, flow); }) {
+    start_handler<M>(node, message, from);
+  } else {
+    static_assert(
+        sizeof(N) == 0,
+        "a node handles each of its Messages: void on(const Message&, NodeId from, Ctx&)");
+  }
   return true;
 }
 
@@ -234,13 +275,7 @@ class TypedNodes final : public NodeTable {
   bool uses_disk() const override {
     return requires { typename N::Area; };
   }
-  uint8_t pick_count() const override {
-    if constexpr (requires { typename N::Pick; }) {
-      return detail::enumerator_count<typename N::Pick>();
-    } else {
-      return 0;
-    }
-  }
+  uint8_t pick_count() const override { return detail::own_picks<N>() + (kRunsProcedures ? 1 : 0); }
   std::unique_ptr<NodeTable> clone() const override {
     return detail::make_as<NodeTable, TypedNodes>(*this);
   }
@@ -274,38 +309,56 @@ class TypedNodes final : public NodeTable {
   }
   void start(uint32_t slot, const CtxSource& window) override {
     Context<N> ctx(window, *config_);
+    if constexpr (kRunsProcedures) nodes_[slot].procedures.boot(window.incarnation);
     if constexpr (detail::HasOnStart<N>) nodes_[slot].on_start(ctx);
-    befall(window);
+    end_step(slot, ctx);
   }
   bool deliver(uint32_t slot, const Payload& message, NodeId from,
                const CtxSource& window) override {
     Context<N> ctx(window, *config_);
-    const bool handled = detail::dispatch(nodes_[slot], message, from, ctx,
-                                          static_cast<typename N::Messages*>(nullptr));
-    befall(window);
-    if constexpr (requires { typename N::IgnoredMessages; }) {
-      if (!handled) {
-        return detail::is_one_of(message, static_cast<typename N::IgnoredMessages*>(nullptr));
+    if constexpr (kRunsProcedures) {
+      if ((message.call() & detail::kReplyBit) != 0) {
+        nodes_[slot].procedures.take_reply(message, from, host(slot, ctx));
+        end_step(slot, ctx);
+        return true;
       }
     }
-    return handled;
+    const bool handled = detail::dispatch(nodes_[slot], message, from, ctx,
+                                          static_cast<typename N::Messages*>(nullptr));
+    end_step(slot, ctx);
+    if (handled) return true;
+    if constexpr (requires { typename N::IgnoredMessages; }) {
+      if (detail::is_one_of(message, static_cast<typename N::IgnoredMessages*>(nullptr)))
+        return true;
+    }
+    if (message.call() != 0 && (message.call() & detail::kReplyBit) == 0)
+      detail::refuse_request(message, kind(), false);
+    return false;
   }
   void timer(uint32_t slot, uint8_t timer, uint64_t key, const CtxSource& window) override {
     Context<N> ctx(window, *config_);
+    if constexpr (kRunsProcedures) {
+      if (timer >= detail::own_timers<N>()) {
+        const auto which = static_cast<detail::ProcedureTimer>(timer - detail::own_timers<N>());
+        nodes_[slot].procedures.fire(which, key, host(slot, ctx));
+        return end_step(slot, ctx);
+      }
+    }
     detail::fire(nodes_[slot], timer, key, ctx);
-    befall(window);
+    end_step(slot, ctx);
   }
   void begin_liveness_phase(uint32_t slot, const CtxSource& window) override {
     if constexpr (detail::HasOnLivenessPhase<N>) {
       Context<N> ctx(window, *config_);
       nodes_[slot].on_liveness_phase(ctx);
-      befall(window);
+      end_step(slot, ctx);
     }
   }
   bool kill([[maybe_unused]] uint32_t slot, [[maybe_unused]] const CtxSource& window) override {
     if constexpr (detail::HasOnKill<N>) {
       Context<N> ctx(window, *config_);
       nodes_[slot].on_kill(ctx);
+      if constexpr (kRunsProcedures) nodes_[slot].procedures.advance(host(slot, ctx));
     }
     return detail::HasOnKill<N>;
   }
@@ -319,7 +372,7 @@ class TypedNodes final : public NodeTable {
       } else if constexpr (requires { nodes_[slot].on_action_timeout(ctx); }) {
         nodes_[slot].on_action_timeout(ctx);
       }
-      befall(window);
+      end_step(slot, ctx);
     }
   }
 
@@ -340,9 +393,14 @@ class TypedNodes final : public NodeTable {
     }
   }
   std::string_view timer_name(uint8_t timer) const override {
+    if constexpr (kRunsProcedures) {
+      const auto index = static_cast<size_t>(timer - detail::own_timers<N>());
+      if (index < detail::kProcedureTimers.size()) return detail::kProcedureTimers[index];
+    }
     return detail::timer_name_of<N>(timer);
   }
   std::string_view pick_name(uint8_t pick) const override {
+    if (kRunsProcedures && pick == detail::own_picks<N>()) return detail::kProcedurePick;
     if constexpr (requires { typename N::Pick; }) {
       return detail::name_of<typename N::Pick>(pick);
     } else {
@@ -350,7 +408,7 @@ class TypedNodes final : public NodeTable {
     }
   }
   std::span<const MessageShape> message_shapes() const override {
-    return kMessageShapes<typename N::Messages>;
+    return kMessageShapes<typename detail::WithReplies<typename N::Messages>::Type>;
   }
   NodeShape shape() const override { return node_shape<N>(); }
   std::string area_name(uint8_t area) const override {
@@ -387,7 +445,21 @@ class TypedNodes final : public NodeTable {
 
  private:
   static constexpr bool kHasConstructor = std::is_constructible_v<N, const Config&, const NodeId&>;
+  static constexpr bool kRunsProcedures = detail::RunsProcedures<N>;
 
+  detail::ProcedureHost host(uint32_t slot, Ctx& ctx) {
+    return {ctx,
+            &nodes_[slot],
+            config_.get(),
+            &detail::kNodeTag<N>,
+            type_name<N>(),
+            detail::own_timers<N>(),
+            detail::own_picks<N>()};
+  }
+  void end_step([[maybe_unused]] uint32_t slot, Ctx& ctx) {
+    if constexpr (kRunsProcedures) nodes_[slot].procedures.advance(host(slot, ctx));
+    befall(ctx.source());
+  }
   void locate() {
     base_ = reinterpret_cast<const char*>(nodes_.data());
     stride_ = sizeof(N);

@@ -45,16 +45,33 @@ void free_to_heap_or_pool(void* block, uint32_t bytes) {
 
 }  // namespace detail
 
+namespace {
+
+// An odd factor keeps different calls apart, and leaves the hash of any other message as it is.
+uint64_t hash_of_call(uint64_t call) { return call * 0x9e3779b97f4a7c15; }
+
+}  // namespace
+
 void Payload::release() {
   const MessageType* type = header_->type;
   if (type->destroy != nullptr) type->destroy(header_ + 1);
   detail::free_to_heap_or_pool(header_, static_cast<uint32_t>(sizeof(Header)) + type->bytes);
 }
 
+void Payload::set_call(uint64_t call) {
+  SIM_ASSERT(header_->references == 1);
+  header_->hash ^= hash_of_call(std::exchange(header_->call, call)) ^ hash_of_call(call);
+}
+
+uint64_t Payload::hash_of_encoding(const Encoder& encoded) const {
+  return hash_bytes(encoded.data(), encoded.size()) ^ header_->type->tag ^
+         hash_of_call(header_->call);
+}
+
 void Payload::measure() const {
   Encoder encoded;
   header_->type->encode(encoded, body());
-  header_->hash = hash_bytes(encoded.data(), encoded.size()) ^ header_->type->tag;
+  header_->hash = hash_of_encoding(encoded);
   header_->bytes = static_cast<uint32_t>(std::min<uint64_t>(encoded.weight(), kUnmeasured - 1));
 }
 
@@ -68,7 +85,7 @@ uint64_t Payload::renamed_hash(const Encoder& out) const {
   Encoder encoded;
   encoded.rename_nodes(out.renaming());
   header_->type->encode(encoded, body());
-  return hash_bytes(encoded.data(), encoded.size()) ^ header_->type->tag;
+  return hash_of_encoding(encoded);
 }
 
 namespace {

@@ -110,6 +110,11 @@ class Payload {
   // Of its encoding and of all that it carries inside: what it takes to send. At most 4 GB.
   uint32_t bytes() const { return header_ == nullptr ? 0 : measured().bytes; }
 
+  // The number by which a procedure recognises the reply to its request (request.h), or 0. It is
+  // beside the body, so that faults, stories and scripts see a message of the protocol's own type.
+  uint64_t call() const { return header_ == nullptr ? 0 : header_->call; }
+  void set_call(uint64_t call);  // requires a payload that is not yet shared
+
   template <class M>
   bool is() const;
   template <class M>
@@ -121,11 +126,16 @@ class Payload {
     prefetch_line(header_);
     prefetch_line(header_ + 1);
   }
-  Payload corrupted(uint64_t random) const { return header_->type->corrupted(body(), random); }
+  Payload corrupted(uint64_t random) const {
+    Payload out = header_->type->corrupted(body(), random);
+    out.set_call(call());
+    return out;
+  }
   // Returns a copy with the visitor's changes.
   Payload walked(field_walk::Visitor& visitor) const {
     Payload out;
     header_->type->walk(visitor, body(), out);
+    out.set_call(call());
     return out;
   }
   // In an encoding its hash stands for it, unless it has to be hashed anew with nodes renamed.
@@ -142,6 +152,7 @@ class Payload {
     uint64_t hash;
     uint32_t references;
     uint32_t bytes;  // kUnmeasured: neither this nor the hash is known yet
+    uint64_t call;
   };
   static constexpr uint32_t kUnmeasured = ~uint32_t{0};
 
@@ -151,6 +162,7 @@ class Payload {
     return *header_;
   }
   void measure() const;
+  uint64_t hash_of_encoding(const Encoder& encoded) const;
   uint64_t renamed_hash(const Encoder& out) const;
   [[noreturn, gnu::cold]] void refuse_as(const MessageType& wanted) const;
   void release();
@@ -266,7 +278,7 @@ Payload Payload::make(M message) {
                 "a message needs a description: BOOST_DESCRIBE_STRUCT(Message, (), (its, fields))");
   void* block = detail::allocate_block(sizeof(Header) + sizeof(M));
   Payload out;
-  out.header_ = new (block) Header{&kMessageType<M>, 0, 1, kUnmeasured};
+  out.header_ = new (block) Header{&kMessageType<M>, 0, 1, kUnmeasured, 0};
   new (out.header_ + 1) M(std::move(message));
   if (!detail::LazyHashes::are_on()) out.measure();
   return out;

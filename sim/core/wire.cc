@@ -2,12 +2,23 @@
 
 namespace ordain {
 
+namespace {
+
+// It stands in place of a type's tag, which is a hash, before the number of a call.
+constexpr uint64_t kCallTag = 1;
+
+}  // namespace
+
 void ByteWriter::put_payload(const Payload& payload) {
   if (!payload) return out_.word(0);
   const uint64_t tag = catalogue_.tag_of(payload.type());
   if (tag == 0) {
     throw InternalError("a node sends or keeps a " + std::string(payload.name()) +
                         ", which is in no node's Messages or Records");
+  }
+  if (payload.call() != 0) {
+    out_.word(kCallTag);
+    out_.word(payload.call());
   }
   out_.word(tag);
   catalogue_.find(tag)->put(*this, payload);
@@ -32,7 +43,9 @@ uint64_t ByteReader::count() {
 }
 
 Payload ByteReader::payload() {
-  const uint64_t tag = word();
+  uint64_t tag = word();
+  const uint64_t call = tag == kCallTag ? word() : 0;
+  if (call != 0) tag = word();
   if (!ok_ || tag == 0) return {};
   const Catalogue::Entry* entry = catalogue_.find(tag);
   if (entry == nullptr || depth_ == kDeepest) {
@@ -42,6 +55,7 @@ Payload ByteReader::payload() {
   ++depth_;
   Payload out = entry->get(*this);
   --depth_;
+  out.set_call(call);
   return out;
 }
 

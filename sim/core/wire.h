@@ -11,7 +11,7 @@
 #include <optional>
 #include <variant>
 
-#include "sim/core/payload.h"
+#include "sim/core/request.h"
 
 namespace ordain {
 
@@ -84,7 +84,7 @@ class Catalogue {
   // All that a node handles and keeps.
   template <class N>
   Catalogue& add_node() {
-    add_all(static_cast<typename N::Messages*>(nullptr));
+    add_all(static_cast<typename detail::WithReplies<typename N::Messages>::Type*>(nullptr));
     if constexpr (requires { typename N::Records; }) {
       add_all(static_cast<typename N::Records*>(nullptr));
     } else {

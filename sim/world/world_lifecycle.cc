@@ -89,7 +89,8 @@ void World::boot(NodeId node) {
   platform::stops_at_undefined_behaviour = !env_.rules.has(quirk::sanitizers_ignored);
   const uint32_t slot = population_.slot(node);
   NodeTable& table = population_.table(node);
-  const CtxSource sight = window(node, group(node));
+  CtxSource sight = window(node, group(node));
+  sight.incarnation = status.incarnation;
   if (observer_) observer().on_handler();
   handle(node, [&] {
     const Durable& disk = unit != nullptr ? unit->disk.contents() : Durable::none();

@@ -20,11 +20,12 @@ void Machine::take(const Input& input, const Durable* disk) {
   asked_.clear();
   const Population::Means means = population_.means(node_);
   const uint16_t heard = input.kind == InputKind::start ? means.group : input.channel;
-  const CtxSource window{&asked_, &choices_,   means.picks, &groups_,          input.now,
-                         node_,   means.group, heard,       input.clock_offset};
+  CtxSource window{&asked_, &choices_,   means.picks, &groups_,          input.now,
+                   node_,   means.group, heard,       input.clock_offset};
   NodeTable& table = population_.table(node_);
   switch (input.kind) {
     case InputKind::start:
+      window.incarnation = static_cast<uint32_t>(input.key);
       table.boot(slot(), groups_[means.group].inside(node_), disk);
       return table.start(slot(), window);
     case InputKind::message:

@@ -19,7 +19,7 @@ struct Input {
   uint16_t channel = 0;  // of a message or timer
   NodeId from;           // of a message: in the world
   LocalTime now;         // on the node's clock
-  uint64_t key = 0;      // of a timer
+  uint64_t key = 0;      // of a timer; of a start, the incarnation
   Payload message;
   Duration clock_offset{};  // CtxSource's; not described, because tapes store it apart (tape.cc)
 };

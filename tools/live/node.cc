@@ -92,7 +92,9 @@ void Node::on(const Go& go) {
     reporter_.tell(found);
   }
   const Durable& disk = storage_ ? storage_->found() : Durable::none();
-  step({}, begin_.disk != DiskState::none ? &disk : nullptr);
+  Input start;
+  start.key = begin_.incarnation;
+  step(start, begin_.disk != DiskState::none ? &disk : nullptr);
   report_.expires_after({});
   keep_reporting();
 }

@@ -138,7 +138,8 @@ void LocalSteps::run(const LocalState& before, const LocalEvent& event) {
 template <class Handler>
 void LocalSteps::handle(Handler&& handler) {
   try {
-    const CtxSource source{&asked_, &choices_, picks_.data(), &cast_.groups, {}, state_.node, 0, 0};
+    CtxSource source{&asked_, &choices_, picks_.data(), &cast_.groups, {}, state_.node, 0, 0};
+    source.incarnation = state_.incarnation;
     handler(HandlerCall{*nodes_, kScratch, source});
     apply_effects();
   } catch (const std::bad_alloc&) {
@@ -178,6 +179,7 @@ void LocalSteps::boot(bool again) {
 
 void LocalSteps::crash() {
   state_.up = false;
+  if (runs_procedures(*nodes_)) ++state_.incarnation;
   state_.timers.clear();
   own_messages_.clear();
   if (state_.disk != nullptr) {
@@ -304,7 +306,7 @@ Barrier& LocalSteps::own_disk() {
 
 void LocalSteps::encode(const LocalState& state, Encoder& out) const {
   out.node(state.node);
-  out.word(state.up ? 1 : 0);
+  out.word(uint64_t{state.incarnation} * 2 + (state.up ? 1 : 0));
   out.word(state.timers.size());
   for (const LocalTimer& timer : state.timers) {
     out.word(timer.name | (uint64_t{timer.channel} << 8) | (timer.ends_work ? 1U << 24 : 0U));

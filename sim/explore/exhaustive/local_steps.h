@@ -37,6 +37,7 @@ struct LocalTimer {
 struct LocalState {
   NodeId node;
   bool up = false;
+  uint32_t incarnation = 0;             // stays 0 unless procedures tell incarnations apart
   uint32_t place = 0;                   // where LocalSteps keeps the node's value
   std::vector<LocalTimer> timers;       // armed, sorted
   std::shared_ptr<const Barrier> disk;  // shared by states that differ only elsewhere

@@ -130,9 +130,10 @@ template <class Handler>
 void SteppedCluster::handle(NodeId id, uint16_t heard, Handler&& handler) {
   Node& node = nodes_[id.value];
   const Population::Means means = population_.means(id);
-  const CtxSource window{
+  CtxSource window{
       &effects_,   &choices_, means.picks,           &groups_, node.clock.read(now_), id,
       means.group, heard,     node.clock.steps(now_)};
+  window.incarnation = node.starts - 1;
   const auto let_go = [&](Effect& effect, const EffectList& list) { release(id, effect, list); };
   try {
     handler(HandlerCall{population_.table(id), population_.slot(id), window});

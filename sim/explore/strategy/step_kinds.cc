@@ -24,6 +24,7 @@ void count_picks(World& world, NodeId node, Evidence& out) {
   for (uint8_t pick = 0; pick < table.pick_count(); ++pick) {
     const std::string_view name = table.pick_name(pick);
     const auto point = points.find(name_tag(name));
+    if (name == detail::kProcedurePick) continue;
     if (name == "?" || (point == points.end() && !world.groups().is_server(node))) continue;
     const bool occurred = point != points.end() ? point->second : world.picks_made(node, pick) > 0;
     out.picks[std::string(name)] |= occurred ? 1 : 0;
@@ -153,6 +154,7 @@ Evidence StepKinds::evidence(World& world,
       if (!shape.name.empty()) out.messages.emplace(shape.name, 0);
     }
     for (std::string& name : timer_names(table)) {
+      if (name.starts_with(detail::kProcedurePrefix)) continue;  // the author has not declared it
       if (world.groups().is_server(node) || !is_listed(name, disabled_timers))
         out.timers.emplace(std::move(name), 0);
     }
