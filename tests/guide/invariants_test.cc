@@ -15,17 +15,17 @@
 namespace ordain {
 namespace {
 
-using app::Phase;
+using app::Ballot;
 using app::Server;
 
 void add_promised(Protocol& protocol) {
   const auto promised = [](const ordain::NodeStates& nodes) -> std::string {
     const auto disks = nodes.durable<Server>();
     for (const auto& [id, server] : nodes.running<Server>()) {
-      if (server.phase != Phase::accepting) continue;
+      const Ballot ballot = server.acceptor.accepted.ballot;
       size_t count = 0;
-      for (const auto& disk : disks) count += disk.state.acceptor.promised >= server.ballot;
-      if (count <= disks.size() / 2) return name_of(id) + " lacks a majority of durable promises";
+      for (const auto& disk : disks) count += disk.state.acceptor.promised >= ballot;
+      if (count <= disks.size() / 2) return name_of(id) + " has accepted with too few promises";
     }
     return "";
   };
@@ -35,9 +35,8 @@ void add_promised(Protocol& protocol) {
 void add_odd_invariants(Protocol& protocol) {
   add_invariant(protocol, {"own_vote", "a proposer counts its own vote"}, [](const auto& nodes) {
     for (const auto& [id, server] : nodes.template running<Server>()) {
-      if (nodes.is_synced(id) && server.phase == Phase::preparing && server.votes.count() == 0) {
-        return false;
-      }
+      const bool has_no_vote = to_json(server.procedures).find("[0,1,2]") != std::string::npos;
+      if (nodes.is_synced(id) && has_no_vote) return false;
     }
     return true;
   });
@@ -168,7 +167,7 @@ TEST_F(Invariants, StopAScript) {
   script.deliver<app::Prepare>("n1", "n2");
   EXPECT_THROW(script.deliver<app::Promise>("n2", "n1"), ScriptError);
   ASSERT_NE(script.violation(), nullptr);
-  EXPECT_EQ(script.violation()->reason, "n1 lacks a majority of durable promises");
+  EXPECT_EQ(script.violation()->reason, "n1 has accepted with too few promises");
   EXPECT_THROW(Script(registry, with("wrong_type")).finish(), ScriptError);
 }
 

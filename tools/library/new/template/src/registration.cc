@@ -28,7 +28,7 @@ void register_protocol(ordain::Registry& registry) {
       "my_protocol", "A replicated key-value store without a leader, after CASPaxos.",
       ordain::Table<Config>("my_protocol")
           .range("retry", &Config::retry_low, &Config::retry_high,
-                 "how long a proposer waits for a majority before it starts a new ballot")
+                 "a proposer's pause after a failed ballot; the longest is also its timeout")
           .at_least(ordain::milliseconds(1)));
   protocol.max_servers = ordain::NodeBits::kMost;
 
