@@ -223,7 +223,6 @@ void Procedures::encode(Encoder& out) const {
 }
 
 void Procedures::write_json(JsonWriter& out) const {
-  out.begin_array();
   for (size_t i = out.begin_list(journals_.size()); i < journals_.size(); ++i)
     write_journal(journals_[i], out);
   out.end_array();

@@ -11,8 +11,8 @@
 namespace ordain::procedures_test {
 namespace {
 
-BOOST_DEFINE_ENUM_CLASS(Area, log)
-BOOST_DEFINE_ENUM_CLASS(Timer, unused)
+BOOST_DEFINE_ENUM_CLASS(PeerArea, log)
+BOOST_DEFINE_ENUM_CLASS(PeerTimer, unused)
 
 struct Number {
   uint64_t value = 0;
@@ -62,8 +62,8 @@ struct Peer {
   using Ctx = Context<Peer>;
   struct Config {};
   using Messages = std::variant<Count, Add, Relay, Silent, Void, Note>;
-  using Timer = procedures_test::Timer;  // the procedures' timers follow it
-  using Area = procedures_test::Area;
+  using Timer = PeerTimer;  // the procedures' timers follow it
+  using Area = PeerArea;
   using Records = std::variant<Number>;
 
   uint64_t count = 0;
@@ -131,7 +131,7 @@ std::string procedures(const Script& script, const char* node = "n1") {
 Procedure<> count_twice(PeerFlow& flow) {
   for (uint64_t i = 1; i <= 2; ++i) {
     const Number number = co_await flow.ask(kN2, Count{}, kRetry);
-    flow.append(Area::log, i, number);
+    flow.append(PeerArea::log, i, number);
     flow.fact(Seen{i});
     flow.send(kN3, Note{});
     flow.call(&Peer::note, number.value);
@@ -303,18 +303,18 @@ TEST(Procedure, ACallKeepsItsNumberOnTheWireAndInALie) {
   EXPECT_EQ(reply.corrupted(1).call(), 9U);
 }
 
-uint64_t passes = 0;
-Procedure<> other_arguments(PeerFlow& flow) { co_await flow.ask(kN2, Add{++passes}, kRetry); }
+uint64_t global = 0;  // it changes after the first step
+Procedure<> other_arguments(PeerFlow& flow) { co_await flow.ask(kN2, Add{global}, kRetry); }
 Procedure<> other_step(PeerFlow& flow) {
-  if (++passes > 1) flow.send(kN2, Note{});
+  if (global > 0) flow.send(kN2, Note{});
   co_await flow.sleep(seconds(1));
 }
 Procedure<> ends_early(PeerFlow& flow) {
-  if (++passes == 1) co_await flow.sleep(seconds(1));
+  if (global == 0) co_await flow.sleep(seconds(1));
 }
 Procedure<> hides_the_error(PeerFlow& flow) {
   try {
-    flow.send(kN2, Add{++passes});
+    flow.send(kN2, Add{global});
   } catch (const std::exception&) {
     flow.log("caught");
   }
@@ -351,11 +351,12 @@ Procedure<> of_a_stranger(Flow<Stranger>& /*flow*/) { co_return; }
 
 template <auto kProcedure>
 void expect_error(const std::string& text) {
-  passes = 0;
+  global = 0;
   begin_n1 = [](Peer& peer) { peer.procedures.start<kProcedure>(); };
   std::string error;
   try {
     Script script(kPeers, register_peers);
+    global = 1;
     script.run_until([] { return false; });
   } catch (const ScriptError& thrown) {
     error = thrown.what();
