@@ -157,7 +157,7 @@ class Flow {
     return out;
   }
   template <class Kind>
-  std::vector<NodeId> servers() const {
+  decltype(auto) servers() const {
     return context().template servers<Kind>();
   }
   // For the procedures of a member, whose Config is a base of the node's.
@@ -224,26 +224,30 @@ class Flow {
   // --- steps that happen once
   template <class Function, class... Arguments>
   decltype(auto) call(Function function, const Arguments&... arguments) {
-    static_assert(std::is_member_pointer_v<Function> || std::is_empty_v<Function>,
-                  "call() takes a member of the node, or a lambda without captures: pass what it "
-                  "needs as further arguments");
-    constexpr bool kTakesCtx = std::is_invocable_v<Function, N&, const Arguments&..., Context<N>&>;
-    static_assert(
-        kTakesCtx || std::is_invocable_v<Function, N&, const Arguments&...>,
-        "call() passes the node, its arguments by const reference, and optionally a Ctx&");
-    return once({"call", {}, identity_of(function) ^ detail::hash_of_all(arguments...)}, [&] {
-      if constexpr (kTakesCtx) {
+    static_assert(std::is_scalar_v<Function> || std::is_empty_v<Function>,
+                  "call() takes a member of the node, a function or a lambda without captures: "
+                  "pass what it needs as further arguments");
+    const detail::StepName name{
+        "call", {}, identity_of(function) ^ detail::hash_of_all(arguments...)};
+    if constexpr (std::is_invocable_v<Function, N&, const Arguments&..., Context<N>&>) {
+      return once(name, [&] {
         Context<N> ctx = context();
         return std::invoke(function, node_, arguments..., ctx);
-      } else {
-        return std::invoke(function, node_, arguments...);
-      }
-    });
+      });
+    } else if constexpr (std::is_invocable_v<Function, N&, const Arguments&...>) {
+      return once(name, [&] { return std::invoke(function, node_, arguments...); });
+    } else {
+      static_assert(
+          sizeof(Function) == 0,
+          "call() passes the node, its arguments by const reference, and optionally a Ctx&");
+    }
   }
   template <auto kFunction, class... Arguments>
   void start(const Arguments&... arguments) {
-    once({"start", detail::Started<kFunction>::kName, detail::hash_of_all(arguments...)},
-         [&] { pass_.procedures.start<kFunction>(arguments...); });
+    if constexpr (detail::check_procedure<kFunction>()) {
+      once({"start", detail::Started<kFunction>::kName, detail::hash_of_all(arguments...)},
+           [&] { pass_.procedures.start<kFunction>(arguments...); });
+    }
   }
   template <class M>
   void send(NodeId to, const M& message) {
@@ -379,13 +383,7 @@ bool has_returned(Pass& pass, const Procedure<T>& procedure) {
 }
 
 template <auto kFunction, class Signature = decltype(kFunction)>
-struct StartedAs {
-  static_assert(!std::is_member_pointer_v<Signature>,
-                "a procedure is a static or free function, because it is repeated: it reaches its "
-                "node through flow.call()");
-  static_assert(std::is_member_pointer_v<Signature>,
-                "a procedure is declared as Procedure<> name(Flow<Node>& flow, arguments...)");
-};
+struct StartedAs {};
 
 template <auto kFunction, class T, class N, class... Parameters>
 struct StartedAs<kFunction, Procedure<T> (*)(Flow<N>&, Parameters...)> {
@@ -422,9 +420,9 @@ struct Handling {
     const Journal& journal = pass.journal();
     const auto procedure = N::on(journal.arguments.as<M>(), journal.asker, flow);
     if (!has_returned(pass, procedure)) return false;
-    if constexpr (Request<M> || !std::is_void_v<decltype(procedure.await_resume())>) {
-      static_assert(!std::is_void_v<decltype(procedure.await_resume())>,
-                    "the procedure that handles a request returns its Reply");
+    if constexpr (std::is_void_v<decltype(procedure.await_resume())>) {
+      static_assert(!Request<M>, "the procedure that handles a request returns its Reply");
+    } else {
       send_reply(journal.arguments, journal.asker, reply_payload<M>(procedure.await_resume()),
                  pass.ctx());
     }

@@ -186,8 +186,9 @@ void start_handler(N& node, const Payload& message, NodeId from) {
       requires(Flow<N> & flow) { N::on(message.as<M>(), from, flow); },
       "a procedure is a static or free function, because it is repeated: it reaches its node "
       "through flow.call()");
-  static_assert(RunsProcedures<N>, "a node with procedures has a member `Procedures procedures;`");
-  if constexpr (RunsProcedures<N>) node.procedures.handle(Handling<N, M>::kType, message, from);
+  constexpr bool kHasMember = RunsProcedures<N>;
+  static_assert(kHasMember, "a node with procedures has a member `Procedures procedures;`");
+  if constexpr (kHasMember) node.procedures.handle(Handling<N, M>::kType, message, from);
 }
 
 // Calls node.on(message, ...) if the payload is an M.

@@ -43,6 +43,18 @@ struct ProcedureType {
   bool (*repeat)(Pass& pass, void* node, const void* config);
 };
 
+template <auto kFunction>
+constexpr bool check_procedure() {
+  constexpr bool kIsMethod = std::is_member_pointer_v<decltype(kFunction)>;
+  constexpr bool kIsProcedure = requires { &Started<kFunction>::kType; };
+  static_assert(!kIsMethod,
+                "a procedure is a static or free function, because it is repeated: it reaches its "
+                "node through flow.call()");
+  static_assert(kIsMethod || kIsProcedure,
+                "a procedure is declared as Procedure<> name(Flow<Node>& flow, arguments...)");
+  return kIsProcedure;
+}
+
 template <class N>
 inline constexpr char kNodeTag = 0;
 
@@ -107,8 +119,11 @@ class Procedures {
   // The procedure begins when the handler returns. The result is for stop().
   template <auto kFunction, class... Arguments>
   uint64_t start(Arguments&&... arguments) {
-    using Started = detail::Started<kFunction>;
-    return add(Started::kType, Started::keep(std::forward<Arguments>(arguments)...), kNoNode);
+    if constexpr (detail::check_procedure<kFunction>()) {
+      using Started = detail::Started<kFunction>;
+      return add(Started::kType, Started::keep(std::forward<Arguments>(arguments)...), kNoNode);
+    }
+    return 0;
   }
   template <auto kFunction>
   bool is_running() const {

@@ -44,7 +44,7 @@
 //
 //   call(&Node::method, arguments...)   Runs the method, which may take a Ctx& last, and returns a
 //                                       const reference to a copy of its result. It also takes a
-//                                       data member, or a lambda (Node&, ...) without captures.
+//                                       data member, or a captureless lambda (Node&, ...).
 //   start<F>(arguments...), send(to, message), put(area, record), append(area, index, record),
 //   fact(fact), log(line), now(), monotonic(), pick(bound), pick(low, high)
 //                                       As in node.h.
