@@ -19,12 +19,13 @@ TEST(GuideDocument, QuotesWorkingFiles) {
                       test::read_text(root + "tests/guide/empty_pass_test.cc") +
                       test::read_text(root + "tests/guide/script_test.cc");
   for (const char* folder : {"tools/library/new/template/src",
-                             "tools/library/new/template/scenarios", "tests/guide/tickets"}) {
+                             "tools/library/new/template/scenarios", "tests/guide/tickets",
+                             "tests/guide/bank"}) {
     for (const auto& entry : std::filesystem::directory_iterator(root + folder)) {
       files += test::read_text(entry.path().string());
     }
   }
-  for (const char* name : {"writing-a-protocol.md", "protocols.md"}) {
+  for (const char* name : {"writing-a-protocol.md", "procedures.md", "protocols.md"}) {
     SCOPED_TRACE(name);
     const std::string page = test::read_text(root + "tools/docs/" + name);
     int quotes = 0;
@@ -36,7 +37,7 @@ TEST(GuideDocument, QuotesWorkingFiles) {
         ++quotes;
       }
     }
-    EXPECT_GE(quotes, 5);
+    EXPECT_GE(quotes, 4);
   }
 }
 

@@ -29,6 +29,7 @@
 //       Optional. Runs after the constructor or recover(), before any message or timer.
 //   void on(const A&, NodeId from, Ctx&)
 //       Required for each type in Messages. Another type is dropped, and `run` warns about it.
+//       The handler of a request returns its reply, or is a procedure (procedure.h).
 //   void on_timer(Timer, Ctx&), or on_timer(Timer, uint64_t key, Ctx&)
 //       Required with a Timer.
 //   void on_liveness_phase(Ctx&)
