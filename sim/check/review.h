@@ -32,6 +32,7 @@ struct Unregistered {
 struct Registration {
   bool is_reviewed = false;  // it comes from make_protocol(), and is not bundled
   bool has_bundled_clients = false;
+  std::string first_name{};  // that make_protocol() got, with which its mutants' names begin
   const std::type_info* build_with_clients = nullptr;  // the type of `build` after add_clients()
   // Each has the fact without which it checks nothing, or null if any of its inputs will do.
   std::map<std::string, const FactType*, std::less<>> own_properties{};

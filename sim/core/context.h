@@ -51,6 +51,11 @@ class Ctx {
   LocalTime monotonic() const { return {source_.now.ns - source_.clock_offset.ns}; }
   // Of the node's group: nodes 0 .. servers-1; clients come after them.
   uint32_t servers() const { return group_->servers; }
+  // Returns the servers of the type N in increasing order, whether they are up or not.
+  template <class N>
+  const std::vector<NodeId>& servers() const {
+    return servers_of_type(group_->naming.kinds, kNodeType<N>);
+  }
   // The group in which the message at hand was sent: the own one, or one that was asked something.
   uint16_t heard() const { return source_.heard; }
   // Returns the group's servers that are healed and undamaged; none outside on_liveness_phase.

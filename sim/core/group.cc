@@ -1,10 +1,22 @@
 #include "sim/core/group.h"
 
 #include <algorithm>
+#include <stdexcept>
 
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 
 namespace ordain {
+
+const std::vector<NodeId>& servers_of_type(const std::vector<ServerKind>& kinds,
+                                           const std::string_view& type) {
+  for (const ServerKind& kind : kinds) {
+    if (kind.type == &type) return kind.nodes;
+  }
+  const std::string name(type);
+  throw std::invalid_argument(name + " is no kind of server of this protocol; add it with " +
+                              "add_servers<" + name + ">()");
+}
 
 NodeId Group::outsider(NodeId node) const {
   if (parties == 0) return NodeId(node.value + size);
@@ -66,6 +78,50 @@ std::optional<NodeId> Groups::find(std::string_view name) const {
   if (!number || *number == 0 || *number > count) return std::nullopt;
   const uint32_t before = name[0] == 'n' ? 0 : members.servers;
   return members.outside(NodeId(before + static_cast<uint32_t>(*number) - 1));
+}
+
+std::vector<NodeId> Groups::find_kind(std::string_view name) const {
+  std::vector<NodeId> out;
+  for (const Group& group : groups_) {
+    for (const ServerKind& kind : group.naming.kinds) {
+      if (kind.name.empty() || (name != kind.name && name != group.name + '.' + kind.name))
+        continue;
+      for (const NodeId node : kind.nodes) out.push_back(group.outside(node));
+    }
+  }
+  return out;
+}
+
+std::string_view Groups::kind_of(NodeId node) const {
+  const Group& group = groups_[of(node)];
+  for (const ServerKind& kind : group.naming.kinds) {
+    if (is_listed(group.inside(node), kind.nodes)) return kind.name;
+  }
+  return "";
+}
+
+std::vector<std::string> Groups::kind_names() const {
+  std::vector<std::string> out;
+  for (const Group& group : groups_) {
+    for (const ServerKind& kind : group.naming.kinds) {
+      if (!kind.name.empty() && !is_listed(kind.name, out)) out.push_back(kind.name);
+    }
+  }
+  return out;
+}
+
+std::string Groups::kinds_text() const {
+  std::vector<std::string> out;
+  for (const Group& group : groups_) {
+    for (const ServerKind& kind : group.naming.kinds) {
+      if (kind.name.empty() || kind.nodes.empty()) continue;
+      out.push_back(kind.name + ": " + name(group.outside(kind.nodes.front())));
+      if (kind.nodes.size() == 1) continue;
+      out.back() +=
+          (kind.nodes.size() == 2 ? ", " : " to ") + name(group.outside(kind.nodes.back()));
+    }
+  }
+  return join(out, "; ");
 }
 
 TestSubject Groups::subject() const {

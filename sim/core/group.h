@@ -22,6 +22,7 @@
 
 #include "sim/base/id.h"
 #include "sim/base/time.h"
+#include "sim/base/type_name.h"
 
 namespace ordain {
 
@@ -32,6 +33,22 @@ inline constexpr Duration kDataHandlerTime = seconds(600);
 
 struct DeclaredNumbers;
 struct StoryWords;
+
+// Its address identifies the type, which may be incomplete, and may share its name with another.
+template <class N>
+inline constexpr std::string_view kNodeType = type_name<N>();
+
+// The servers of one type.
+struct ServerKind {
+  std::string name;                        // "shard"; empty for the type of make_protocol<Server>()
+  const std::string_view* type = nullptr;  // a kNodeType
+  std::optional<uint32_t> count{};         // none: it gets the rest of the scenario's "nodes"
+  std::vector<NodeId> nodes{};             // in the group's numbers; a Protocol has none
+};
+
+// Returns the nodes of the kind with this type. Throws std::invalid_argument if there is none.
+const std::vector<NodeId>& servers_of_type(const std::vector<ServerKind>& kinds,
+                                           const std::string_view& type);
 
 // The names of a group's nodes, for protocols whose nodes already have names of their own.
 struct NodeNaming {
@@ -44,6 +61,7 @@ struct NodeNaming {
   std::shared_ptr<const StoryWords> words{};           // of the last group, if it has a story
   uint32_t first_story_client = 0, story_clients = 0;  // in the group's numbers
   std::shared_ptr<const DeclaredNumbers> numbers{};    // internal; may be null
+  std::vector<ServerKind> kinds{};                     // in the order of their nodes; may be empty
 };
 
 // What a group tests: a native protocol, programs under a Maelstrom workload, or a cluster file.
@@ -123,6 +141,12 @@ class Groups {
   std::string name(NodeId node) const;
   std::optional<NodeId> find(std::string_view name) const;
   std::optional<uint16_t> find_group(std::string_view name) const;
+
+  // Returns the servers of a kind in every group, or in one for "east.shard"; else nothing.
+  std::vector<NodeId> find_kind(std::string_view name) const;
+  std::string_view kind_of(NodeId node) const;  // empty unless it is of a named kind
+  std::vector<std::string> kind_names() const;
+  std::string kinds_text() const;  // "locks: n1; shard: n2 to n4", or "" without named kinds
 
   // Returns null without a story.
   const StoryWords* words() const {

@@ -72,6 +72,9 @@ class NodeTable {
   virtual void configure_like(const NodeTable& other) = 0;
   // Bugs in how its nodes use their disks (slip.h).
   void plant(std::vector<Slip> slips) { slips_ = std::move(slips); }
+  // Enables mutants in the Config of a new table; add_nodes() sets it if the Config has any.
+  void (*enable_mutants)(NodeTable&, const std::string& protocol,
+                         const std::vector<std::string>& enabled) = nullptr;
 
   // `slot` is the node's place in this table.
   virtual void boot(uint32_t slot, NodeId self, const Durable* disk) = 0;  // null: never started

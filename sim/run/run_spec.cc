@@ -17,7 +17,13 @@ Cast make_cast(const RunSpec& spec) {
     size.tolerated_byzantine = group.tolerated_byzantine;
     size.refuses_misuse = group.registration.refuses_misuse;
     uint32_t unbuilt = group.of_groups ? group.servers : 0;
-    for (auto& table : group.build()) {
+    std::vector<std::unique_ptr<NodeTable>> tables = group.build();
+    // A protocol's own `build` may have replaced the servers of make_protocol<Server>().
+    std::erase_if(size.naming.kinds, [&](const ServerKind& kind) {
+      return kind.name.empty() && (tables.empty() || tables.front()->kind() != *kind.type ||
+                                   tables.front()->size() != group.servers);
+    });
+    for (auto& table : tables) {
       if (unbuilt > 0) {
         unbuilt -= table->size();
         continue;

@@ -6,6 +6,7 @@
 #include "sim/scenario/examples.h"
 #include "sim/scenario/migration.h"
 #include "sim/scenario/request/requested_mutants.h"
+#include "sim/scenario/server_kinds.h"
 #include "sim/scenario/standard_form.h"
 #include "sim/scenario/story/story_reader.h"
 #include "sim/scenario/systems.h"
@@ -25,6 +26,7 @@ class GroupReader {
     read_protocol();
     plan().inputs = text_.inputs;
     parties_ > 0 ? take_parties() : read_nodes();
+    if (protocol_ != nullptr) plan().kinds = planned_kinds(*protocol_, plan().servers);
     read_clients();
     plan().stored_rules = rules_of_tree(root());  // its actions and its checks may ask for them
     if (text_.events.value != nullptr && protocol_ != nullptr) {
@@ -105,9 +107,12 @@ void GroupReader::take_parties() {
 void GroupReader::check_size(const At& at, uint32_t servers, const char* what) {
   if (protocol_ == nullptr) return;
   if (servers >= protocol_->min_servers && servers <= protocol_->max_servers) return;
+  const std::string least = std::to_string(protocol_->min_servers), kinds = kind_counts(*protocol_);
+  const std::string sizes = protocol_->min_servers == protocol_->max_servers
+                                ? least
+                                : "from " + least + " to " + std::to_string(protocol_->max_servers);
   reading_.problem(at, protocol_->name + " does not run on " + std::to_string(servers) + what,
-                   "from " + std::to_string(protocol_->min_servers) + " to " +
-                       std::to_string(protocol_->max_servers));
+                   sizes + (kinds.empty() ? "" : ", for " + kinds));
 }
 
 // Returns the first workload that has the most of the story's actions.

@@ -64,6 +64,13 @@ struct ClusterPlan {
   // The mutants that were bugs of a saved run's engine (migration.h). They are planted too, but
   // the user has not enabled them, so reports omit them and a run without mutants keeps them.
   std::vector<std::string> old_bugs{};
+
+  std::vector<ServerKind> kinds{};  // the protocol's, with their nodes
+  // Returns what ctx.servers<N>() does.
+  template <class N>
+  const std::vector<NodeId>& servers_of() const {
+    return servers_of_type(kinds, kNodeType<N>);
+  }
 };
 
 struct NamedEntry {
@@ -239,7 +246,7 @@ struct Protocol {
 
   // Returns whether these healthy servers, in increasing order, can make progress by themselves.
   // The liveness phase tries sets of at least quorum() servers, and is undecided if none will do.
-  // Null: any quorum() servers can.
+  // Null: any quorum() servers can, if they have a majority of each kind.
   std::function<bool(const ClusterPlan&, const std::vector<NodeId>&)> can_progress{};
   // The faults that the default swarm injects.
   Tolerance tolerates{};

@@ -8,6 +8,7 @@
 #include "sim/base/user_code.h"
 #include "sim/scenario/always_checked.h"
 #include "sim/scenario/protocol.h"
+#include "sim/scenario/server_kinds.h"
 
 namespace ordain {
 namespace {
@@ -119,8 +120,9 @@ void Registry::add(Protocol protocol) {
   if (protocol.runs_programs) protocol.strict_campaigns = false;
   if (protocol.registration.add_implied_checks != nullptr)
     protocol.registration.add_implied_checks(protocol);
-  mark_user_code(protocol);
   SIM_ASSERT(protocol.build != nullptr);
+  if (protocol.registration.is_reviewed) apply_kinds(protocol);
+  mark_user_code(protocol);
   for (const FactType* type : {protocol.leader.type, protocol.recovered,
                                protocol.blocked.begin.type, protocol.blocked.end.type}) {
     const auto same = [&](const FactType* fact) { return fact->tag == type->tag; };

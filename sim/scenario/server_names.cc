@@ -14,6 +14,7 @@ namespace ordain {
 
 NodeNaming naming_of(const Protocol& protocol, const ClusterPlan& plan) {
   NodeNaming out = protocol.naming;
+  out.kinds = plan.kinds;
   if (!protocol.field_meanings.empty()) {
     DeclaredNumbers numbers = out.numbers ? *out.numbers : DeclaredNumbers{};
     for (const auto& [name, meaning] : protocol.field_meanings) {

@@ -8,6 +8,7 @@
 #include "protocols/kv/voting_client.h"
 #include "sim/base/strings.h"
 #include "sim/check/eventual_invariant.h"
+#include "sim/scenario/server_kinds.h"
 
 namespace ordain {
 namespace {
@@ -40,6 +41,40 @@ void add_completion_entry(Protocol& protocol, Completion::Demand demand) {
 
 }  // namespace
 
+Protocol make_protocol(const std::string& name, const std::string& about) {
+  Protocol protocol;
+  protocol.name = protocol.registration.first_name = name;
+  protocol.about = about;
+  protocol.registration.begin_review();
+  protocol.build = [](const ClusterPlan&) { return std::vector<std::unique_ptr<NodeTable>>(); };
+  return protocol;
+}
+
+void detail::add_kind(Protocol& protocol, ServerKind kind, bool has_settings_type,
+                      AddTable add_table) {
+  std::vector<ServerKind>& kinds = protocol.naming.kinds;
+  Registration& registration = protocol.registration;
+  registration.note_entry(kind.name);
+  if (const std::string mistake = mistake_in_kind(kind, kinds, has_settings_type);
+      !mistake.empty()) {
+    registration.mistakes.insert("add_servers<" + std::string(*kind.type) + ">(): " + mistake);
+    return;
+  }
+  const bool has_clients = registration.build_with_clients != nullptr;
+  // The table goes before the clients', so the order of the calls does not matter.
+  protocol.build = [others = protocol.build, place = kinds.size(),
+                    add_table](const ClusterPlan& plan) {
+    std::vector<std::unique_ptr<NodeTable>> tables = others(plan);
+    const auto before = static_cast<ptrdiff_t>(tables.size());
+    add_table(plan, static_cast<uint32_t>(plan.kinds.at(place).nodes.size()), tables);
+    std::rotate(tables.begin() + std::min(static_cast<ptrdiff_t>(place), before),
+                tables.begin() + before, tables.end());
+    return tables;
+  };
+  if (has_clients) registration.build_with_clients = &protocol.build.target_type();
+  kinds.push_back(std::move(kind));
+}
+
 void add_mutant(Protocol& protocol, std::string_view name, Slip mutator, MutantText text) {
   MutantEntry& entry = protocol.mutants.emplace_back();
   entry.name = protocol.name + "." + std::string(name);
@@ -58,12 +93,6 @@ void add_completion_check(Protocol& protocol) {
 void detail::imply_completion_check(Protocol& protocol, bool has_liveness_hook) {
   using enum Completion::Demand;
   add_completion_entry(protocol, has_liveness_hook ? if_idle : never);
-}
-
-void detail::reject_shared_config(const std::string& mutant) {
-  throw InputError(mutant, Problem{"", "this mutant cannot be enabled in a shared Config", "",
-                                   "return the clients' Config by value, or pass it to "
-                                   "enable_mutants() before you share it"});
 }
 
 void detail::declare_log_reader(Protocol& protocol,

@@ -57,6 +57,8 @@
 //
 //   self(), servers(), config()
 //       The node's id, the number of servers in its group, and its Config.
+//   servers<N>()
+//       The ids of the servers of the type N (protocol.h), as a std::vector<NodeId>.
 //   now()
 //       The node's own clock. Faults can offset it, change its rate, stop it or set it back.
 //   monotonic()

@@ -11,6 +11,12 @@
 //     registry.add(std::move(protocol));     // last; the name must not be in the registry yet
 //   }
 //
+// Several kinds of server take one call each, and ctx.servers<Shard>() returns those of a kind:
+//
+//     Protocol protocol = make_protocol("bank", "One sentence about it.", settings);
+//     add_servers<LockServer>(protocol, "locks", 1);
+//     add_servers<Shard>(protocol, "shard");   // the rest of the scenario's "nodes"
+//
 // SETTINGS
 //
 // A Table maps the keys of a scenario's "config" to members of Config, whose initialisers are the
@@ -54,6 +60,18 @@
 // ActionReturns::values`, finish_action(ctx, {.values = {7}}) meets "expect": 7. Each example is a
 // button of the playground.
 //
+// in.list(), in.members() and in.fields() take a list or an object apart. This reader accepts
+// {"update": {"read": ["x"], "write": {"x": 2, "y": 3}}}:
+//
+//   Update update;
+//   const auto [read, write] = in.fields(in.argument(), "read", "write");   // each is optional
+//   if (read) for (const auto& key : in.list(*read)) update.reads.push_back(in.key(key));
+//   if (write) for (const auto& [key, at] : in.members(*write)) update.writes[key] = in.value(at);
+//   return update;
+//
+// A drawn story gives each in.value() a new number. Read a value that the action only compares with
+// in.compared_value(), and it is often an earlier one.
+//
 // By default, a client carries out an action. The last ClusterPlan::story_clients clients belong to
 // the story, and must issue no operations of their own.
 //
@@ -76,7 +94,7 @@
 // DECLARATIONS
 //
 // These members of Protocol are optional. Functions receive a ClusterPlan, which has `servers`,
-// `clients`, `operations`, `workload` and config_as<Config>().
+// `clients`, `operations`, `workload`, config_as<Config>() and servers_of<Server>().
 //
 //   declare_leader(&F::term)     The leader is the server that reported F with the highest term, or
 //   declare_leader<F>()          most recently. Faults can then target "leader" and "follower".
@@ -90,7 +108,8 @@
 //   declare_log<Server>(...)     The explorer draws the servers' logs as a grid; see below.
 //   core                         Returns how many healthy servers progress needs; default: a
 //                                majority. The liveness phase stops the others.
-//   can_progress                 Returns whether the servers in a std::vector<NodeId> suffice.
+//   can_progress                 Returns whether the servers in a std::vector<NodeId> suffice;
+//                                default: they have a majority of each kind.
 //   tolerates                    The faults that "swarm": "default" injects. `loss`, `duplication`,
 //                                `reordering`, `long_delays`, `partitions`, `pauses` and `crashes`
 //                                are on; `corruption`, `slow_nodes`, `torn_writes`, `bit_rot`,
@@ -127,9 +146,8 @@
 // A fact's own struct declares its sentence, kind, subject and peer (sim/core/fact_meaning.h).
 //
 // The functions below fill `config`, `build`, `workloads`, `properties`, `mutants`, `facts` and
-// `tell`. A protocol with several kinds of server sets `build` itself: it calls add_nodes<N>() for
-// each kind, servers first, and must make exactly the plan's numbers of servers and clients. It
-// first passes each Config that derives from Planted to enable_mutants().
+// `tell`. A `build` of your own calls add_nodes<N>() for each type, servers first, and must make
+// exactly the plan's numbers of servers and clients.
 #pragma once
 
 // IWYU pragma: begin_exports
@@ -155,66 +173,66 @@
 
 namespace ordain {
 
-// Enables the scenario's mutants in a Config. Only a custom `build` has to call it, and a
-// function that returns its clients' Config as a shared pointer.
+// Enables the scenario's mutants in a Config. Only a Config that is given to its nodes as a shared
+// pointer needs this call.
 template <DescribedEnum Mutant>
 void enable_mutants(Planted<Mutant>& config, const std::string& protocol, const ClusterPlan& plan) {
-  boost::mp11::mp_for_each<boost::describe::describe_enumerators<Mutant>>([&](auto mutant) {
-    for (const std::string& enabled : plan.mutants) {
-      if (enabled == protocol + "." + mutant.name) config.mutants.add(mutant.value);
-    }
-  });
+  detail::for_each_enabled(config, protocol, plan.mutants,
+                           [&](Mutant mutant, const std::string&) { config.mutants.add(mutant); });
 }
 
 namespace detail {
-
-using ordain::enable_mutants;
-
-[[noreturn]] void reject_shared_config(const std::string& mutant);
-
-// A shared Config is constant and may not be copyable, so it must come with its mutants.
-template <class Mutant>
-void require_mutants(const Planted<Mutant>& config, const std::string& protocol,
-                     const ClusterPlan& plan) {
-  Planted<Mutant> wanted;
-  ordain::enable_mutants(wanted, protocol, plan);
-  boost::mp11::mp_for_each<boost::describe::describe_enumerators<Mutant>>([&](auto mutant) {
-    if (wanted.broken(mutant.value) && !config.broken(mutant.value))
-      reject_shared_config(protocol + "." + mutant.name);
-  });
-}
 
 // Adds nodes with the plan's mutants. `given` is their Config, or a shared pointer to it.
 template <class N, class Given>
 void add_planned_nodes(Given given, uint32_t count, const std::string& protocol,
                        const ClusterPlan& plan, std::vector<std::unique_ptr<NodeTable>>& to) {
-  using Config = typename N::Config;
-  if constexpr (!requires(Config & config) { ordain::enable_mutants(config, protocol, plan); }) {
-    add_nodes<N>(std::move(given), count, to);
-  } else if constexpr (std::is_convertible_v<Given, std::shared_ptr<const Config>>) {
-    require_mutants(*given, protocol, plan);
-    add_nodes<N>(std::move(given), count, to);
-  } else {
-    Config config = std::move(given);
-    ordain::enable_mutants(config, protocol, plan);
-    add_nodes<N>(std::move(config), count, to);
-  }
+  add_nodes<N>(std::move(given), count, to);
+  enable_mutants_in(to, protocol, plan.mutants);
 }
+
+using AddTable = void (*)(const ClusterPlan&, uint32_t count,
+                          std::vector<std::unique_ptr<NodeTable>>&);
+void add_kind(Protocol& protocol, ServerKind kind, bool has_settings_type, AddTable add_table);
 
 template <class Text, class F>
 F phrased_fact(Text (*phrase)(const F&));
 
 }  // namespace detail
 
+// Returns a protocol without servers, for add_servers().
+Protocol make_protocol(const std::string& name, const std::string& about);
+// Does the same with `settings`, which has the keys of "config".
+template <class Config>
+Protocol make_protocol(const std::string& name, const std::string& about,
+                       const Table<Config>& settings) {
+  Protocol protocol = make_protocol(name, about);
+  protocol.config = settings.share();
+  return protocol;
+}
+
+// Adds a kind of server: `count` nodes of the type Server, numbered after those of earlier kinds.
+// One kind may omit the count, and gets the rest of the scenario's "nodes", at least one. All kinds
+// have the Config of the protocol's settings. Scenarios and reports call these servers `name`.
+template <class Server>
+void add_servers(Protocol& protocol, const std::string& name,
+                 std::optional<uint32_t> count = std::nullopt) {
+  using Config = typename Server::Config;
+  if (!protocol.config) protocol.config = Table<Config>(protocol.name).share();
+  detail::add_kind(protocol, {name, &kNodeType<Server>, count},
+                   dynamic_cast<const Table<Config>*>(protocol.config.get()) != nullptr,
+                   [](const ClusterPlan& plan, uint32_t size, auto& to) {
+                     add_nodes<Server>(plan.config_as<Config>(), size, to);
+                   });
+}
+
 // Returns a protocol whose servers are all of the type Server. `settings` has the keys of "config".
 template <class Server>
 Protocol make_protocol(const std::string& name, const std::string& about,
                        const Table<typename Server::Config>& settings) {
-  Protocol protocol;
-  protocol.name = name;
-  protocol.about = about;
+  Protocol protocol = make_protocol(name, about);
   protocol.config = settings.share();
-  protocol.registration.begin_review();
+  protocol.naming.kinds = {{"", &kNodeType<Server>}};
   protocol.build = [name](const ClusterPlan& plan) {
     std::vector<std::unique_ptr<NodeTable>> nodes;
     detail::add_planned_nodes<Server>(plan.config_as<typename Server::Config>(), plan.servers, name,
