@@ -36,7 +36,7 @@ StoryOperation read_cas_entry(ActionReader& in) {
                          R"(write its first value with "put")");
     return {};
   }
-  StoryOperation out{Function::cas, in.member_key(at, 0), in.value(pair.element(0)),
+  StoryOperation out{Function::cas, in.member_key(at, 0), in.compared_value(pair.element(0)),
                      in.value(pair.element(1))};
   out.parts.add({PartKind::compare, true, out.key, out.value});
   out.parts.add({PartKind::write, true, out.key, out.new_value});
@@ -57,8 +57,10 @@ std::string read_transaction_parts(ActionReader& in, const At& at, PartKind kind
   for (size_t i = 0; i < at.value.items.size(); ++i) {
     const Value& item = at.value.items[i];
     const bool has_value = !reads && !(kind == PartKind::compare && item.is(Value::Kind::null));
+    const auto value =
+        kind == PartKind::compare ? &ActionReader::compared_value : &ActionReader::value;
     parts.push_back({kind, has_value, reads ? in.key(at.element(i)) : in.member_key(at, i),
-                     has_value ? in.value(at.key(i)) : 0});
+                     has_value ? (in.*value)(at.key(i)) : 0});
     texts.push_back(reads ? item.text
                           : at.value.keys[i].name + " = " + (has_value ? item.text : "null"));
   }

@@ -43,7 +43,7 @@ NamedCall read_cas(ActionReader& in) {
   in.set_text("cas " + at.value.keys[0].name + " from " + both.value.items[0].text + " to " +
               both.value.items[1].text);
   return {"cas", static_cast<int64_t>(in.member_key(at, 0)),
-          Datum::vector({in.value(both.element(0)), in.value(both.element(1))})};
+          Datum::vector({in.compared_value(both.element(0)), in.value(both.element(1))})};
 }
 
 NamedCall read_transaction(ActionReader& in, bool has_lists) {

@@ -2,9 +2,51 @@
 
 #include <algorithm>
 
+#include "sim/base/strings.h"
+#include "sim/base/text.h"
 #include "sim/story/story.h"
 
 namespace ordain {
+namespace {
+
+// It has its whole pointer and no parent, so it may outlive the result of option().
+At detached(const At& at) { return {at.value, nullptr, at.pointer()}; }
+
+}  // namespace
+
+std::vector<At> ActionReader::list(const At& at) {
+  std::vector<At> out;
+  if (!at.value.is(Value::Kind::array)) {
+    expected(at, "a list");
+    return out;
+  }
+  for (size_t i = 0; i < at.value.items.size(); ++i) out.push_back(detached(at.element(i)));
+  return out;
+}
+
+std::vector<std::pair<uint64_t, At>> ActionReader::members(const At& at) {
+  if (!at.value.is(Value::Kind::object)) expected(at, "an object");
+  std::vector<std::pair<uint64_t, At>> out;
+  for (size_t i = 0; i < at.value.keys.size(); ++i)
+    out.emplace_back(member_key(at, i), detached(at.key(i)));
+  return out;
+}
+
+void ActionReader::check_fields(const At& at, const std::vector<std::string>& names) {
+  if (!at.value.is(Value::Kind::object)) expected(at, "an object");
+  for (const Key& given : at.value.keys) {
+    if (is_listed(given.name, names)) continue;
+    reading().problem(given.place, at.pointer(),
+                      "unknown key " + to_json(shortened(given.name, 40)),
+                      "one of: " + join(names, ", "), reading().suggest(given.name, names));
+  }
+}
+
+std::optional<At> ActionReader::field(const At& at, std::string_view name) {
+  const Value* found = at.value.find(name);
+  if (found == nullptr) return std::nullopt;
+  return detached({*found, &at, pointer_step(name)});
+}
 
 void add_action(ActionList& list, ActionSpec action) {
   SIM_ASSERT(!action.statuses.empty());

@@ -10,6 +10,8 @@
 // sim/core/action_call.h describes the node's part.
 #pragma once
 
+#include <array>
+
 #include "sim/core/action_call.h"
 #include "sim/scenario/protocol.h"
 
@@ -33,6 +35,8 @@ class ActionReader {
   virtual uint64_t member_key(const At& object, size_t index) = 0;
   // A word gets a large number. Ordain prints the words for such numbers, and for "k0".
   virtual int64_t value(const At& at) = 0;
+  // Reads a value that the action compares and does not write. Only those repeat in drawn stories.
+  virtual int64_t compared_value(const At& at) = 0;
   // Reads a server's name, or a group's if the servers are groups.
   virtual NodeId server(const At& at) = 0;
   // Also accepts a role or an earlier entry's name, and sets ActionCall::subject. Returns that,
@@ -44,6 +48,21 @@ class ActionReader {
   virtual void set_text(std::string text) = 0;
   // Replaces ActionSpec::performer for this entry.
   virtual void set_performer(Performer /*performer*/) {}
+
+  // Returns the elements of a list.
+  std::vector<At> list(const At& at);
+  // Returns the members of an object such as {"x": 1, "y": 2}, whose names it reads with key().
+  std::vector<std::pair<uint64_t, At>> members(const At& at);
+  // Returns those members of an object that have these names, and refuses any other.
+  template <class... Name>
+  std::array<std::optional<At>, sizeof...(Name)> fields(const At& at, const Name&... names) {
+    check_fields(at, {names...});
+    return {field(at, names)...};
+  }
+
+ private:
+  void check_fields(const At& at, const std::vector<std::string>& names);
+  static std::optional<At> field(const At& at, std::string_view name);
 };
 
 struct ActionSpec {

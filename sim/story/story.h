@@ -73,6 +73,7 @@ struct StoryEntry {
   ServerRefs subjects{};
   bool times_out = true;
   std::vector<ActionArgument> arguments{};
+  std::vector<std::string> compared{};  // the texts of those that the action only compares
   ActionCall call{};
   Performer performer = Performer::client;
   std::optional<uint32_t> client{};  // among the story's clients, from 0

@@ -21,6 +21,8 @@ inline constexpr Quirk facts_match_new_role_only = ended_by("0.13");
 inline constexpr Quirk spellings_make_patterns_differ = ended_by("0.13");
 // In a message's lists, maps and payloads, "where" takes each value literally and as a whole.
 inline constexpr Quirk where_compares_whole_values = ended_by("0.13");
+// A drawn story may repeat each value of an action but its last, unless it `needs_new_value`.
+inline constexpr Quirk drawn_writes_repeat = ended_by("0.15");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)

@@ -109,6 +109,11 @@ class StoryActionReader final : public ActionReader {
     return words_.find_value(text).value_or(0);
   }
 
+  int64_t compared_value(const At& at) override {
+    entry_.compared.push_back(at.value.text);
+    return value(at);
+  }
+
   NodeId server(const At& at) override {
     entry_.arguments.push_back({"server", at.value.text});
     return named_server(at, {});
@@ -125,6 +130,8 @@ class StoryActionReader final : public ActionReader {
       const At item = is_list ? at.element(i) : at;
       if (item.value.text == "followers" && source_.protocol->has_leader()) {
         entry_.subject = ServerRef{item.value.text, {}, {TargetKind::followers, {}}};
+      } else if (kind_named(item.value.text).size() > 1) {
+        entry_.subject = in_kind(TargetKind::all, item.value.text, item.value.text);
       } else {
         subject(item);
       }
@@ -203,7 +210,19 @@ class StoryActionReader final : public ActionReader {
 
   uint32_t first_number() const { return naming_.from_zero ? 0 : 1; }
 
+  std::vector<NodeId> kind_named(std::string_view name) const {
+    for (const ServerKind& kind : plan_.kinds) {
+      if (kind.name == name && !name.empty()) return kind.nodes;
+    }
+    return {};
+  }
+
+  ServerRef in_kind(TargetKind role, const std::string& kind, const std::string& text) const {
+    return {text, {}, {role, {}, kAnyGroup, kind, kind_named(kind)}};
+  }
+
   NodeId find_server(const std::string& name) const {
+    if (const std::vector<NodeId> kind = kind_named(name); kind.size() == 1) return kind.front();
     for (uint32_t i = 0; i < source_.parties.size(); ++i) {
       if (source_.parties[i] == name) return NodeId(i);
     }
@@ -220,6 +239,9 @@ class StoryActionReader final : public ActionReader {
     if (const NodeId found = find_server(at.value.text); found.valid()) return found;
     others.insert(others.begin(), source_.parties.begin(), source_.parties.end());
     others.insert(others.begin(), naming_.servers.begin(), naming_.servers.end());
+    for (const ServerKind& kind : plan_.kinds) {
+      if (!kind.name.empty() && kind.nodes.size() == 1) others.push_back(kind.name);
+    }
     std::string suggestion = reading_.suggest(at.value.text, others);
     if (source_.parties.empty() && naming_.servers.empty()) {
       if (at.value.text == "n" + std::to_string(first_number() + plan_.servers) &&
@@ -247,6 +269,12 @@ class StoryActionReader final : public ActionReader {
     for (const TargetKind role : roles) {
       if (names.emplace_back(enum_name(role)) == at.value.text)
         late = ServerRef{at.value.text, {}, {role, {}}};
+      for (const ServerKind& kind : plan_.kinds) {
+        if (kind.name.empty()) continue;
+        const std::string text = std::string(enum_name(role)) + " of " + kind.name;
+        if (text == at.value.text) late = in_kind(role, kind.name, text);
+        if (role == TargetKind::any && kind.nodes.size() > 1) names.push_back(text);
+      }
     }
     const std::optional<uint32_t> named = entry_named(source_.events.value, index_, at.value.text);
     if (!late && named) late = ServerRef{at.value.text, named};

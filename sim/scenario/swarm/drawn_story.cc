@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "sim/base/quirks/stories.h"
 #include "sim/base/rng.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
@@ -55,7 +56,7 @@ class EntryDrawer {
   uint64_t pick(uint64_t bound) { return below(draw(key_, draws_++), bound); }
 
   Value entry(const Value& example, const StoryEntry& read, const ActionSpec& action) {
-    const Words words = words_for(read.arguments, action);
+    const Words words = words_for(read, action);
     Value out = Value::object();
     for (size_t i = 0; i < example.keys.size(); ++i) {
       const std::string& key = example.keys[i].name;
@@ -67,19 +68,20 @@ class EntryDrawer {
   }
 
  private:
-  Words words_for(const std::vector<ActionArgument>& arguments, const ActionSpec& action) {
+  Words words_for(const StoryEntry& read, const ActionSpec& action) {
     std::vector<std::string> keys{"x", "y", "z"};  // so few that most entries meet an earlier one's
     std::vector<std::string> servers;
     servers.reserve(scenario_.group().plan.servers);
     for (NodeId server(0); server.value < scenario_.group().plan.servers; ++server.value)
       servers.push_back(scenario_.nodes.name(server));
     Words out;
-    for (const ActionArgument& argument : arguments) {
+    for (const ActionArgument& argument : read.arguments) {
       if (out.contains(argument.text)) continue;
       if (argument.type == "value") {
-        // A value before the last may be one to compare with, and so should often be an earlier
-        // one.
-        const bool may_repeat = !action.needs_new_value && &argument != &arguments.back();
+        // A checker identifies a write by its value, but a comparison should often succeed.
+        const bool may_repeat = scenario_.rules().has(quirk::drawn_writes_repeat)
+                                    ? !action.needs_new_value && &argument != &read.arguments.back()
+                                    : is_listed(argument.text, read.compared);
         const bool repeats = may_repeat && values_ > 0 && pick(2) == 0;
         const uint64_t value = repeats ? 1 + pick(values_) : ++values_;
         out[argument.text] = Value::number(static_cast<int64_t>(value));

@@ -60,17 +60,10 @@
 // ActionReturns::values`, finish_action(ctx, {.values = {7}}) meets "expect": 7. Each example is a
 // button of the playground.
 //
-// in.list(), in.members() and in.fields() take a list or an object apart. This reader accepts
-// {"update": {"read": ["x"], "write": {"x": 2, "y": 3}}}:
-//
-//   Update update;
-//   const auto [read, write] = in.fields(in.argument(), "read", "write");   // each is optional
-//   if (read) for (const auto& key : in.list(*read)) update.reads.push_back(in.key(key));
-//   if (write) for (const auto& [key, at] : in.members(*write)) update.writes[key] = in.value(at);
-//   return update;
-//
-// A drawn story gives each in.value() a new number. Read a value that the action only compares with
-// in.compared_value(), and it is often an earlier one.
+// in.list(AT) returns the elements of a list, and in.members(AT) the keys and values of an object
+// such as {"x": 1}. in.fields(AT, "from", "to") returns those members, each as a std::optional, and
+// refuses any other. A drawn story gives each in.value() a new number. Read a value that the action
+// only compares with in.compared_value(), and it is often an earlier one.
 //
 // By default, a client carries out an action. The last ClusterPlan::story_clients clients belong to
 // the story, and must issue no operations of their own.
