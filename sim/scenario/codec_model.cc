@@ -15,8 +15,16 @@ std::vector<std::string> region_names(const Groups& nodes) {
   return out;
 }
 
-std::string allowed_regions(const Groups& nodes) {
-  return nodes.regions().empty() ? "" : "; regions: " + join(region_names(nodes), ", ");
+std::vector<std::string> kinds_and_regions(const Groups& nodes) {
+  std::vector<std::string> out = nodes.kind_names();
+  for (const Region& region : nodes.regions()) out.push_back(region.name);
+  return out;
+}
+
+std::string allowed_sets(const Groups& nodes) {
+  const std::vector<std::string> kinds = nodes.kind_names();
+  return (kinds.empty() ? "" : "; kinds: " + join(kinds, ", ")) +
+         (nodes.regions().empty() ? "" : "; regions: " + join(region_names(nodes), ", "));
 }
 
 // Returns advice for a number or a role in place of a node, or else the nearest known word.
@@ -26,7 +34,7 @@ std::string node_advice(const Value& value, const std::vector<std::string>& know
     return R"(write names, such as "n1" or ["n1", "n2"])";
   }
   for (const char* role : {"master", "driver", "worker", "executor"}) {
-    if (value.text.starts_with(role))
+    if (value.text.starts_with(role) && reading.nodes().kind_names().empty())
       return R"(in a job, "n1" is the master or driver, and "n2" the first worker)";
   }
   return value.is(Value::Kind::string) ? reading.suggest(value.text, known) : "";
@@ -48,27 +56,33 @@ std::optional<NodeId> read_late_node(const At& at, Reading& reading) {
 bool read_node(const At& at, NodeId& out, Reading& reading) {
   std::optional<NodeId> node;
   if (at.value.is(Value::Kind::string)) node = reading.nodes().find(at.value.text);
+  const std::vector<NodeId> kind = reading.nodes().find_kind(at.value.text);
+  if (kind.size() == 1) node = kind.front();
   if (!node) node = read_late_node(at, reading);
   if (!node) {
-    const std::vector<std::string> regions = region_names(reading.nodes());
     reading.problem(at, "expected a node, got " + describe(at.value),
-                    "nodes: " + reading.allowed_nodes() + allowed_regions(reading.nodes()),
-                    node_advice(at.value, regions, reading));
+                    "nodes: " + reading.allowed_nodes() + allowed_sets(reading.nodes()),
+                    kind.empty()
+                        ? node_advice(at.value, kinds_and_regions(reading.nodes()), reading)
+                        : "that kind has several servers; name one of them");
     return false;
   }
   out = *node;
   return true;
 }
 
-// The servers of a group, or all nodes of a host or region, by its name.
+// The servers of a group or a kind, or all nodes of a host or region, by its name.
 std::optional<std::vector<NodeId>> members_of(std::string_view name, const Groups& nodes) {
   if (const Region* region = nodes.find_region(name)) return region->nodes;
   for (const Host& host : nodes.hosts()) {
     if (host.name == name) return host.nodes;
   }
   const std::optional<uint16_t> group = nodes.find_group(name);
-  if (!group || name.empty()) return std::nullopt;
   std::vector<NodeId> out;
+  if (!group || name.empty()) {
+    out = nodes.find_kind(name);
+    return out.empty() ? std::nullopt : std::optional(out);
+  }
   for (uint32_t i = 0; i < nodes[*group].servers; ++i)
     out.push_back(NodeId(nodes[*group].first + i));
   return out;
@@ -173,14 +187,11 @@ void Codec<Target>::read(const At& at, Target& out, const Limits&, Reading& read
       out = {static_cast<TargetKind>(kind - kinds.begin()), {}, *group};
       return;
     }
-    const Region* region =
-        of == text.npos ? nullptr : reading.nodes().find_region(text.substr(of + kOf.size()));
-    if (region != nullptr && kind != kinds.end()) {
-      out = {static_cast<TargetKind>(kind - kinds.begin()),
-             {},
-             kAnyGroup,
-             region->name,
-             region->nodes};
+    const std::string set = of == text.npos ? "" : text.substr(of + kOf.size());
+    const Region* region = reading.nodes().find_region(set);
+    std::vector<NodeId> within = region != nullptr ? region->nodes : reading.nodes().find_kind(set);
+    if (!within.empty() && kind != kinds.end()) {
+      out = {static_cast<TargetKind>(kind - kinds.begin()), {}, kAnyGroup, set, std::move(within)};
       return;
     }
     if (std::find(words.begin(), words.end(), text) != words.end()) {
@@ -191,7 +202,7 @@ void Codec<Target>::read(const At& at, Target& out, const Limits&, Reading& read
     out = {TargetKind::nodes, {*late}};
     return;
   }
-  if (text == "coordinator") {
+  if (text == "coordinator" && reading.nodes().kind_names().empty()) {
     return reading.problem(at, "no node is the fixed coordinator",
                            R"(name a server, as in a story's {"crash": "n1"}, {"restart": "n1"})",
                            R"(a transaction's "to" chooses it; or interrupt a transaction with )"
@@ -204,10 +215,10 @@ void Codec<Target>::read(const At& at, Target& out, const Limits&, Reading& read
   std::erase_if(roles, [&](const std::string& role) {
     return story != nullptr && !story->find_ref(Value::string(role));
   });
-  std::vector<std::string> known = region_names(reading.nodes());
+  std::vector<std::string> known = kinds_and_regions(reading.nodes());
   known.insert(known.begin(), roles.begin(), roles.end());
   reading.problem(at, "expected a target, got " + describe(at.value),
-                  "nodes: " + reading.allowed_nodes() + allowed_regions(reading.nodes()) +
+                  "nodes: " + reading.allowed_nodes() + allowed_sets(reading.nodes()) +
                       "; or one of: " + join(roles, ", ") +
                       (story != nullptr ? "" : " (the first three need an elected leader)"),
                   node_advice(at.value, known, reading));

@@ -1,5 +1,7 @@
 #include "sim/scenario/quorum_check.h"
 
+#include <stdexcept>
+
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/check/by_node.h"
@@ -43,6 +45,26 @@ std::string shortfall_text(const std::vector<const FactType*>& supports, NodeBit
                               (honest.count() == 1 ? " has" : " have") + " reported it";
   if (faulty.empty()) return out;
   return out + " (apart from the Byzantine " + names_of(faulty) + ")";
+}
+
+RequiredQuorum majority_among(const std::string& check,
+                              const std::vector<const std::string_view*>& types,
+                              const ClusterPlan& plan) {
+  if (types.empty() && plan.kinds.size() <= 1)
+    return {plan.servers / 2 + 1, NodeBits::first(plan.servers)};
+  if (types.empty()) {
+    throw InputError(check, Problem{"", "this quorum check does not say which kinds of server vote",
+                                    "", "write add_quorum_check(...).among<Server>()"});
+  }
+  NodeBits voters;
+  for (const std::string_view* type : types) {
+    try {
+      for (const NodeId server : servers_of_type(plan.kinds, *type)) voters.add(server);
+    } catch (const std::invalid_argument& error) {
+      throw InputError(check, Problem{"", error.what(), "", ""});
+    }
+  }
+  return RequiredQuorum::majority_of(voters);
 }
 
 void require_same_fact(const std::string& check, const FactType& quorum, const FactType& subject) {

@@ -16,9 +16,10 @@
 //   never reported, list its recovery fact too. That can happen to the new leader of a replica
 //   group, and to a process of `ordain live` that was killed between a write and its fact.
 //
-// The result has a modifier for other quorums. `quorum` is a function of a fact, like a field, that
-// returns a RequiredQuorum:
+// The result has modifiers for other quorums, and a protocol with several kinds of server needs
+// one. `quorum` is a function of a fact, like a field, that returns a RequiredQuorum:
 //
+//   among<Server...>()    A majority of the servers of these kinds, taken together.
 //   of(quorum)            It takes the claim, which may list its voters.
 //   of(quorum, subject)   It takes an earlier fact, such as one that lists the participants, and
 //                         `subject` is a field of that fact. The latest such fact applies; a claim
@@ -63,11 +64,18 @@ struct QuorumRule {
   std::optional<FactField<RequiredQuorum>> quorum;  // none: a majority of the servers
   std::optional<FactField<T>> quorum_subject;       // none: `quorum` reads the claim
   size_t subjects_per_generation = 100'000;
+  std::vector<const std::string_view*> voters{};  // the types of among(); none: all servers
 };
 
 // Returns "that needs accepted from 2 of n1, n2, n3, and only n1 has reported it".
 std::string shortfall_text(const std::vector<const FactType*>& supports, NodeBits supporters,
                            NodeBits byzantine, const RequiredQuorum& quorum);
+
+// Returns a majority of the servers of these types, or of all. Throws InputError for a type that is
+// no kind, and if there are several kinds but no types.
+RequiredQuorum majority_among(const std::string& check,
+                              const std::vector<const std::string_view*>& types,
+                              const ClusterPlan& plan);
 
 // Throws InputError unless a check's quorum and its subject come from one type of fact.
 void require_same_fact(const std::string& check, const FactType& quorum, const FactType& subject);
@@ -76,7 +84,9 @@ template <class T>
 class QuorumProperty final : public PropertyOf<QuorumProperty<T>> {
  public:
   QuorumProperty(std::shared_ptr<const QuorumRule<T>> rule, const ClusterPlan& plan)
-      : rule_(std::move(rule)), plan_(std::make_shared<const ClusterPlan>(plan)) {}
+      : rule_(std::move(rule)), plan_(std::make_shared<const ClusterPlan>(plan)) {
+    if (!rule_->quorum) majority_ = majority_among(rule_->name, rule_->voters, plan);
+  }
 
   std::string_view name() const override { return rule_->name; }
   std::vector<const FactType*> facts() const override {
@@ -135,7 +145,7 @@ class QuorumProperty final : public PropertyOf<QuorumProperty<T>> {
                                            const QuorumSupport& known) const {
     if (rule_->quorum_subject) return known.quorum;
     if (rule_->quorum) return rule_->quorum->read(claim, *plan_);
-    return RequiredQuorum{plan_->servers / 2 + 1, NodeBits::first(plan_->servers)};
+    return majority_;
   }
 
   void check(const T& subject, const FactEvent& at, Report& report) const {
@@ -159,6 +169,7 @@ class QuorumProperty final : public PropertyOf<QuorumProperty<T>> {
 
   std::shared_ptr<const QuorumRule<T>> rule_;
   std::shared_ptr<const ClusterPlan> plan_;
+  RequiredQuorum majority_;
   std::map<T, QuorumSupport> recent_, older_;  // a subject is in at most one of them
   NodeBits byzantine_;
   bool has_forgotten_ = false;
@@ -169,6 +180,10 @@ class QuorumModifiers {
  public:
   explicit QuorumModifiers(std::shared_ptr<QuorumRule<T>> rule) : rule_(std::move(rule)) {}
 
+  template <class Server, class... More>
+  void among() {
+    rule_->voters = {&kNodeType<Server>, &kNodeType<More>...};
+  }
   template <class Quorum>
   void of(Quorum quorum) {
     set_quorum(quorum, rule_->claim);

@@ -28,7 +28,7 @@ void check_name(const At& at, const std::string& name, Reading& reading) {
     reading.problem(at, describe(Value::string(name)) + " is not a valid name for a region",
                     "a lower-case letter, then lower-case letters, digits, _ and -");
   } else if (name == "servers" || name == "clients" || nodes.find(name) || nodes.find_group(name) ||
-             std::any_of(words.begin(), words.end(), is) ||
+             !nodes.find_kind(name).empty() || std::any_of(words.begin(), words.end(), is) ||
              std::any_of(nodes.hosts().begin(), nodes.hosts().end(),
                          [&](const Host& host) { return is(host.name); })) {
     reading.problem(at, describe(Value::string(name)) + " already names nodes or a fault's target",

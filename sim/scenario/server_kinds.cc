@@ -18,10 +18,12 @@ bool are_named(const std::vector<ServerKind>& kinds) {
 }
 
 bool has_majority_of_each(const ClusterPlan& plan, const std::vector<NodeId>& healthy) {
-  return std::ranges::all_of(plan.kinds, [&](const ServerKind& kind) {
-    const auto is_healthy = [&](NodeId server) { return is_listed(server, healthy); };
-    return std::cmp_greater(2 * std::ranges::count_if(kind.nodes, is_healthy), kind.nodes.size());
-  });
+  for (const ServerKind& kind : plan.kinds) {
+    size_t present = 0;
+    for (const NodeId server : kind.nodes) present += is_listed(server, healthy) ? 1 : 0;
+    if (2 * present <= kind.nodes.size()) return false;
+  }
+  return true;
 }
 
 void limit_sizes(Protocol& protocol) {
@@ -95,7 +97,11 @@ std::string mistake_in_kind(const ServerKind& kind, const std::vector<ServerKind
 void apply_kinds(Protocol& protocol) {
   if (are_named(protocol.naming.kinds)) limit_sizes(protocol);
   if (protocol.naming.kinds.size() > 1) {
-    if (!protocol.can_progress) protocol.can_progress = has_majority_of_each;
+    if (!protocol.can_progress) {
+      protocol.can_progress = [core = protocol.core](const ClusterPlan& plan, const auto& healthy) {
+        return has_majority_of_each(plan, healthy) && (!core || healthy.size() >= core(plan));
+      };
+    }
     protocol.servers_differ = [](const ClusterPlan&) {
       return "servers of different kinds are not symmetric";
     };

@@ -123,6 +123,7 @@ StoryDirector::Obstacle StoryDirector::check_ends(const Action& fault, const Fir
   const auto is_meant = [&](const Region& region) { return region.nodes == many; };
   const bool names_a_set =
       std::any_of(groups.regions().begin(), groups.regions().end(), is_meant) ||
+      groups.find_kind(groups.kind_of(few.front())) == many ||
       (groups.size() > 1 && many == world_.view(world_.group(few.front())).servers);
   if (names_a_set && many.size() > 1) return {};
   return {"the messages of " + groups.name(few.front()) + " to itself do not use the network",

@@ -17,6 +17,7 @@ TEST(GuideDocument, QuotesWorkingFiles) {
                       test::read_text(root + "tests/guide/convergence_test.cc") +
                       test::read_text(root + "tests/guide/own_client_test.cc") +
                       test::read_text(root + "tests/guide/empty_pass_test.cc") +
+                      test::read_text(root + "tests/guide/kinds_test.cc") +
                       test::read_text(root + "tests/guide/script_test.cc");
   for (const char* folder : {"tools/library/new/template/src",
                              "tools/library/new/template/scenarios", "tests/guide/tickets",

@@ -281,6 +281,8 @@ std::string header_text(const Scenario& scenario, const std::string& seed, const
                  " with "
            : "") +
       count(scenario.nodes.servers().size(), "server");
+  if (const std::string kinds = scenario.nodes.kinds_text(); !kinds.empty())
+    out += " (" + kinds + ")";
   if (const size_t clients = scenario.nodes.clients().size(); clients > 0) {
     out += " and " + count(clients, "client");
   }

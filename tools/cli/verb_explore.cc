@@ -203,8 +203,10 @@ void ExploreJob::stream_header(const Scenario& explored) const {
   if (!output.is_full_text()) return;
   const ClusterPlan& plan = explored.group().plan;
   const bool has_groups = explored.groups.size() > 1;
+  const std::string kinds = explored.nodes.kinds_text();
   const std::string nodes =
-      count(has_groups ? explored.nodes.servers().size() : plan.servers, "server") + ", " +
+      count(has_groups ? explored.nodes.servers().size() : plan.servers, "server") +
+      (kinds.empty() ? ", " : " (" + kinds + "), ") +
       count(has_groups ? explored.nodes.clients().size() : plan.clients, "client");
   printer.stream(palette.paint(Colour::bold, explored.name) + ": " + explored.protocol + ", " +
                  nodes + (explored.story ? ", seed " + std::to_string(explored.seed) : "") + "\n" +

@@ -121,6 +121,7 @@ struct NumberedSteps {
   bool of_programs = false;      // the servers are programs
   std::string violating_node{};  // the name of `violation.node` in this run
   std::shared_ptr<const FaultNeeds> needs{};  // null unless this is a shrunk run of programs
+  std::string kinds{};                        // Groups::kinds_text() of this run
   std::string original_loss{};  // sentences, if shrinking has changed the lost update or its cause
   std::vector<KeyCause> causes{};
   std::vector<StepReport> standstill{};     // with `liveness`: "down", "stuck" and "repeats"

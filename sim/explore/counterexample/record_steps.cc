@@ -270,6 +270,7 @@ NumberedSteps record_steps(const RunSpec& spec, uint64_t seed, const Violation& 
   out.standstill = standstill.reports(violation);
   out.headline = headline.text(violation, names);
   out.violation = violation;
+  out.kinds = names.groups().kinds_text();
   if (violation.node.valid()) out.violating_node = names.node(violation.node);
   out.of_programs = phrases.shows_messages;
   out.of_real_servers = phrases.hides_packets;

@@ -42,7 +42,7 @@ RoleSpans::RoleSpans(const Registry& registry, const Scenario& scenario, const R
     const bool has_state = world != nullptr && !spec.groups[group].runs_programs();
     const bool in_state =
         has_state && (rules_[group].protocol->role_of || !role_field(*world, node).empty());
-    servers_[node.value] = {group, in_state, !in_state};
+    servers_[node.value] = {group, in_state, !in_state, std::string(groups.kind_of(node))};
   }
 }
 
@@ -69,6 +69,8 @@ void RoleSpans::take(const TraceEvent& event) {
   touch(event.node, now);
   if (event.kind == EventKind::crash) set_role(event.node, "", now);
   if (event.kind == EventKind::start && server.active_since) server.active_since = now;
+  if (event.kind == EventKind::start && server.has_role_in_facts && !server.kind.empty())
+    set_role(event.node, server.kind, now);
   if (event.kind == EventKind::fact && server.has_role_in_facts) take_fact(event);
 }
 
@@ -78,12 +80,14 @@ void RoleSpans::end_step(const World& world) {
     const uint16_t group = world.group(node);
     if (!world.is_up(node)) {
       set_role(node, "", since);
-    } else if (const auto role_of = rules_[group].protocol->role_of) {
-      const NodeTable& table = world.table(node).inner_table(world.groups()[group].inside(node));
-      set_role(node, role_of(table, world.slot(node)), since);
-    } else {
-      set_role(node, role_field(world, node), since);
+      continue;
     }
+    const auto role_of = rules_[group].protocol->role_of;
+    const NodeId number = world.groups()[group].inside(node);
+    const std::string_view role =
+        role_of != nullptr ? role_of(world.table(node).inner_table(number), world.slot(node))
+                           : role_field(world, node);
+    set_role(node, role.empty() ? servers_[node.value].kind : role, since);
   }
   active_.clear();
 }

@@ -1,5 +1,6 @@
 // Follows the servers' roles through a run. A role comes from the server's state: from
 // Protocol::role_of, or else from a field named `role`. Without either, it follows from the facts.
+// A running server that has no role shows the name of its kind.
 #pragma once
 
 #include <string>
@@ -53,6 +54,7 @@ class RoleSpans {
     uint16_t group = 0;
     bool has_role_in_state = false;
     bool has_role_in_facts = false;
+    std::string kind{};
     std::vector<OpenSpan> open{};
     std::optional<TracePoint> active_since{};  // its first event in this step
     std::string role_json{}, role{};           // of the last call of role_field()

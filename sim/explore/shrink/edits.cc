@@ -38,7 +38,7 @@ void other_servers(Draft& draft) {
   if (most < 3 || tree.find("groups") != nullptr) return;
   const uint64_t n = 2 + draws(most - 1);
   if (n < servers) {
-    const std::vector<uint64_t> order = by_mentions(tree, 'n', servers);
+    const std::vector<uint64_t> order = servers_to_keep(tree, search.trial().nodes);
     tree = with_nodes(std::move(tree), 'n', servers,
                       {order.begin(), order.begin() + static_cast<ptrdiff_t>(n)});
   }

@@ -5,6 +5,8 @@
 #include <numeric>
 #include <string>
 
+#include "sim/explore/shrink/tree.h"
+
 namespace ordain::shrinking {
 namespace {
 
@@ -110,6 +112,21 @@ std::vector<uint64_t> by_mentions(const Value& tree, char kind, uint64_t count, 
   std::iota(out.begin(), out.end(), first);
   std::stable_sort(out.begin(), out.end(), [&](uint64_t a, uint64_t b) {
     return counts[kind + std::to_string(a)] > counts[kind + std::to_string(b)];
+  });
+  return out;
+}
+
+std::vector<uint64_t> servers_to_keep(const Value& tree, const Groups& nodes, uint64_t first) {
+  const uint64_t servers = number_at(tree, "/nodes", 1);
+  std::vector<uint64_t> out = by_mentions(tree, 'n', servers, first);
+  uint64_t before = 0, after = 0;  // the kind that gets the rest; `nodes` may have another size
+  uint64_t* fixed = &before;
+  for (const ServerKind& kind : nodes[0].naming.kinds) {
+    if (!kind.count) fixed = &after;
+    *fixed += kind.count.value_or(0);
+  }
+  std::stable_partition(out.begin(), out.end(), [&](uint64_t server) {
+    return server - first < before || server - first + after >= servers;
   });
   return out;
 }

@@ -11,7 +11,13 @@ uint32_t max_down_of(const Protocol& protocol, const ClusterPlan& plan, const To
   // A cluster that needs every server still has to survive a restart, unless a restarted server
   // needs the others to recover.
   if (spare == 0 && protocol.recovered == nullptr) return 1;
-  return protocol.core ? spare : MaxDown::kMinority;
+  const uint32_t usual = protocol.core ? spare : (plan.servers - 1) / 2;
+  uint32_t most = usual;
+  for (const ServerKind& kind : plan.kinds) {  // all that are down may be of this kind
+    const auto size = static_cast<uint32_t>(kind.nodes.size());
+    if (plan.kinds.size() > 1 && size > 1) most = std::min(most, std::max((size - 1) / 2, 1U));
+  }
+  return protocol.core || most < usual ? most : MaxDown::kMinority;
 }
 
 // Returns whether progress survives the loss of any `lost` servers; false if there are too many

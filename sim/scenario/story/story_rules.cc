@@ -48,7 +48,10 @@ class StoryRuleReader {
 
   void warn_of_hidden_name(const At& at) {
     const Value* name = at.value.find("name");
-    if (name == nullptr || !(reading_.nodes().find(name->text) || is_listed(name->text, roles_)))
+    if (name == nullptr) return;
+    const Groups& nodes = reading_.nodes();
+    if (!nodes.find(name->text) && nodes.find_kind(name->text).empty() &&
+        !is_listed(name->text, roles_))
       return;
     reading_.warn({*name, &at, "/name"}, "as a server, this word still means the node or role",
                   "choose another name");

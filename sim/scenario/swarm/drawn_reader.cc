@@ -83,6 +83,7 @@ DrawnReader::DrawnReader(const Scenario& scenario, const Registry& registry, boo
 bool DrawnReader::can_keep(NodeId node) {
   const uint32_t servers = scenario_.group().plan.servers;
   if (scenario_.groups.size() > 1 || !scenario_.nodes.regions().empty()) return false;
+  if (!scenario_.nodes.kind_names().empty()) return false;  // it may be written as its kind
   if (servers == 1 || node.value >= servers) return false;  // it may be written as "servers"
   servers_needed_ = std::max(servers_needed_, node.value + 1);
   return true;

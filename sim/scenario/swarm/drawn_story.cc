@@ -68,12 +68,23 @@ class EntryDrawer {
   }
 
  private:
+  // Returns the kind of "n2", "shard" or "any of shard", or "". Another kind may lack the action.
+  std::string kind_in(const std::string& text) const {
+    const Groups& nodes = scenario_.nodes;
+    if (const std::optional<NodeId> node = nodes.find(text))
+      return std::string(nodes.kind_of(*node));
+    const std::string last = text.substr(text.rfind(' ') + 1);
+    return nodes.find_kind(last).empty() ? "" : last;
+  }
+
   Words words_for(const StoryEntry& read, const ActionSpec& action) {
     std::vector<std::string> keys{"x", "y", "z"};  // so few that most entries meet an earlier one's
-    std::vector<std::string> servers;
-    servers.reserve(scenario_.group().plan.servers);
-    for (NodeId server(0); server.value < scenario_.group().plan.servers; ++server.value)
-      servers.push_back(scenario_.nodes.name(server));
+    std::map<std::string, std::vector<std::string>> servers;  // by kind
+    for (NodeId server(0); server.value < scenario_.group().plan.servers; ++server.value) {
+      const std::string name = scenario_.nodes.name(server), kind(scenario_.nodes.kind_of(server));
+      servers[""].push_back(name);
+      if (!kind.empty()) servers[kind].push_back(name);
+    }
     Words out;
     for (const ActionArgument& argument : read.arguments) {
       if (out.contains(argument.text)) continue;
@@ -87,7 +98,8 @@ class EntryDrawer {
         out[argument.text] = Value::number(static_cast<int64_t>(value));
         continue;
       }
-      std::vector<std::string>& unused = argument.type == "key" ? keys : servers;
+      std::vector<std::string>& unused =
+          argument.type == "key" ? keys : servers[kind_in(argument.text)];
       if (unused.empty()) unused.push_back(argument.text);
       const auto chosen = unused.begin() + static_cast<ptrdiff_t>(pick(unused.size()));
       out[argument.text] = Value::string(*chosen);

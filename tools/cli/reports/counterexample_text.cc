@@ -288,7 +288,9 @@ bool is_shown_whole(const NumberedSteps& steps) {
 std::string counterexample_text(const NumberedSteps& steps, const std::string& remark,
                                 const Palette& palette, StepDetail detail) {
   const std::string about = steps.length() + (remark.empty() ? "" : "; " + remark);
-  return wrapped(palette, "Counterexample (" + about + "):") + steps_text(steps, palette, detail);
+  const std::string kinds = steps.kinds.empty() ? "" : "; " + steps.kinds;
+  return wrapped(palette, "Counterexample (" + about + kinds + "):") +
+         steps_text(steps, palette, detail);
 }
 
 // Until the text fits, the least relevant steps are abridged. In a short run they are then reduced

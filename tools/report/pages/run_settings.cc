@@ -76,6 +76,8 @@ std::vector<PageSetting> changed_settings(const Registry& registry, const Scenar
       add_settings("clients.", tree.find("clients"), workload.options.get(), out);
     }
   }
+  if (const std::string kinds = scenario.nodes.kinds_text(); !kinds.empty())
+    out.push_back({"kinds", kinds, "the servers of each kind"});
   for (const char* key : {"nodes", "groups", "hosts", "regions", "servers", "clients", "network",
                           "disk", "machines", "clocks", "buggify", "properties"}) {
     if (tree.find(key) == nullptr) continue;

@@ -40,7 +40,7 @@ void fewer_nodes(Search& search) {
   const Value base = search.best();
   const uint64_t servers = number_at(base, "/nodes", 1);
   const uint64_t first = search.trial().nodes[0].naming.from_zero ? 0 : 1;
-  const std::vector<uint64_t> order = by_mentions(base, 'n', servers, first);
+  const std::vector<uint64_t> order = servers_to_keep(base, search.trial().nodes, first);
   const std::vector<uint64_t> across = across_partition(base, search.trial().nodes, first);
   std::vector<Value> candidates;
   const auto add = [&](const std::vector<uint64_t>& kept) {
