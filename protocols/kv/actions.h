@@ -1,4 +1,4 @@
-// The actions of stories on keys and values. kv::Client carries them out.
+// The actions of stories on keys and values. kv::Driver issues them.
 #pragma once
 
 #include "sim/scenario/actions.h"

@@ -1,25 +1,9 @@
 #include "protocols/kv/client.h"
 
 #include <algorithm>
-#include <stdexcept>
-#include <utility>
-
-#include "sim/core/transaction.h"
 
 namespace ordain::kv {
 namespace {
-
-OpEvent event_of(const Command& command, OpPhase phase) {
-  OpEvent event;
-  event.phase = phase;
-  event.function = command.function;
-  event.number = command.sequence;
-  event.key = command.key;
-  event.value = command.value;
-  event.new_value = command.new_value;
-  event.body = command.body;
-  return event;
-}
 
 NodeId next_to(NodeId server, const ClientConfig& config) {
   return NodeId((server.value + 1) % config.servers);
@@ -30,42 +14,59 @@ bool servers_are_groups(const Ctx& ctx) {
   return source.groups != nullptr && (*source.groups)[source.group].parties > 0;
 }
 
-bool answers_with_value(Function function) {
-  return function == Function::get || function == Function::read || function == Function::dequeue ||
-         function == Function::acquire;
-}
-
 }  // namespace
 
-void Lane::encode(Encoder& out) const {
-  for_each_field(*this, [&](std::string_view name, const auto& field) {
-    const bool unset = (name == "resent" && !resent) || (name == "fresh" && fresh == Fresh::none) ||
-                       (name == "checks" && checks.empty()) ||
-                       ((name == "action" || name == "addressee") && action == Function::none);
-    if (!unset) ordain::encode(out, field);
-  });
-}
+class Client::Link final : public DriverCtx {
+ public:
+  Link(Client& client, Client::Ctx& ctx)
+      : DriverCtx(ctx, ctx.config()), client_(client), ctx_(ctx) {}
 
-Client::Client(const Config& config, NodeId id)
-    : self(id), server(NodeId(0)), lanes(config.outstanding) {}
+  void prepare() override {
+    if (client_.needs_session(ctx_)) client_.care_for(Function::open_session, ctx_);
+  }
+  void perform(uint64_t lane) override { client_.issue(lane, ctx_); }
+  void release(uint64_t lane) override { cancel_timer(Timer::retry, lane); }
+
+ private:
+  Client& client_;
+  Client::Ctx& ctx_;
+};
 
 Client Client::recover(const Config& config, NodeId id, const Durable& disk) {
   Client client(config, id);
-  const Incarnation* last = disk.find<Incarnation>(Area::incarnation);
-  client.count_lost =
-      last == nullptr && disk.area(static_cast<uint8_t>(Area::incarnation)).single.value;
-  client.incarnation = last == nullptr ? 0 : last->number + 1;
+  client.read_incarnation(disk);
   return client;
 }
 
+void Client::encode(Encoder& out) const {
+  for_each_field(*this, [&](std::string_view, const auto& field) { ordain::encode(out, field); });
+}
+
 void Client::on_start(Ctx& ctx) {
-  const auto& config = ctx.config();
-  if (count_lost) incarnation = kCounted + ctx.pick(Pick::incarnation, kUncounted);
-  server = NodeId(self.value % config.servers);
-  ctx.put(Area::incarnation, Incarnation{incarnation});
-  if (needs_session(ctx)) care_for(Function::open_session, ctx);
-  const Duration start = incarnation == 0 ? config.start : Duration{};
-  for (uint64_t lane = 0; lane < lanes.size(); ++lane) think(lane, ctx, start);
+  server = NodeId(self.value % ctx.config().servers);
+  Link link(*this, ctx);
+  start(link);
+}
+
+void Client::on_liveness_phase(Ctx& ctx) {
+  const Config& config = ctx.config();
+  Link link(*this, ctx);
+  begin_checks(link);
+  if (config.backoff == 1 && config.timeout == timeout_of_check({}, config)) return;
+  for (uint64_t i = 0; i < lanes.size(); ++i) {
+    if (lanes[i].fresh != Fresh::due && lanes[i].fresh != Fresh::retry) continue;
+    lanes[i].attempts = 1;
+    wait(lanes[i], i, ctx);
+  }
+}
+
+void Client::on_action(const ActionCall& call, Ctx& ctx) {
+  Link link(*this, ctx);
+  act(call, link);
+}
+
+void Client::on_action_timeout(Ctx& ctx) {
+  if (is_acting()) give_up(0, ctx);
 }
 
 void Client::on(const Reply& reply, NodeId from, Ctx& ctx) {
@@ -117,8 +118,10 @@ void Client::follow_hint(const Reply& reply, NodeId from, Lane& lane, Ctx& ctx) 
 
 void Client::on_timer(Timer timer, uint64_t lane, Ctx& ctx) {
   switch (timer) {
-    case Timer::think:
-      return invoke(lane, ctx);
+    case Timer::think: {
+      Link link(*this, ctx);
+      return invoke(lane, link);
+    }
     case Timer::retry:
       return lane < lanes.size() ? try_again(lane, ctx) : ask_next(caring, lane, ctx);
     case Timer::keep_alive:
@@ -126,37 +129,23 @@ void Client::on_timer(Timer timer, uint64_t lane, Ctx& ctx) {
   }
 }
 
-void Client::think(uint64_t lane, Ctx& ctx, Duration first) {
-  const auto& config = ctx.config();
-  if (issued >= config.share(self.value - config.servers)) return;
-  if (config.think_high.ns == 0 && first.ns == 0) return invoke(lane, ctx);
-  if (config.think_high.ns > 0)
-    first = first + ctx.pick(Pick::think_time, config.think_low, config.think_high);
-  ctx.set_timer(Timer::think, first, lane);
-}
-
-void Client::invoke(uint64_t lane, Ctx& ctx) {
-  const auto& config = ctx.config();
-  Lane& asking = lanes[lane];
-  const bool fresh = is_issued(asking.fresh);
-  if (!fresh && issued >= config.share(self.value - config.servers)) return;
-  ++issued;
-  asking.command = draw_command(asking, ctx);
-  if (!config.sticky && !checks_liveness()) server = NodeId(self.value % config.servers);
-  issue(lane, ctx);
-}
-
 void Client::issue(uint64_t lane, Ctx& ctx) {
+  const auto& config = ctx.config();
   Lane& asking = lanes[lane];
+  if (asking.addressee.valid()) server = asking.addressee;
+  if (asking.action == Function::none && !config.sticky && !checks_liveness())
+    server = NodeId(self.value % config.servers);
   asking.server = server;
   ++asking.attempts;
   asking.command.floor = floor();
-  OpEvent event = event_of(asking.command, OpPhase::invoke);
-  event.fresh = is_issued(asking.fresh);
-  event.server = asking.checks.current;
-  ctx.operation(event);
   if (!needs_session(ctx)) ask(server, asking, ctx);
   wait(asking, lane, ctx);
+}
+
+// With one attempt, the service may lack sessions: the check then retries with a new operation.
+bool Client::persists(const Lane& lane, const Config& config) {
+  if (config.attempts == 1) return false;
+  return config.checks_whole_service ? lane.fresh != Fresh::none : is_issued(lane.fresh);
 }
 
 void Client::try_again(uint64_t lane, Ctx& ctx) {
@@ -223,34 +212,8 @@ void Client::ask(NodeId to, Lane& lane, Ctx& ctx) {
 }
 
 void Client::complete(uint64_t lane, OpPhase phase, const Result& result, Ctx& ctx) {
-  OpEvent event = event_of(lanes[lane].command, phase);
-  event.asked = lanes[lane].sent;
-  event.fresh = satisfies_check(lanes[lane], phase, ctx.config());
-  if (phase == OpPhase::ok) {
-    if (answers_with_value(event.function)) event.value = result.value;
-    event.has_value = result.has_value;
-    if (event.function == Function::txn) event.body = result.body;
-    // A Byzantine server may claim that, and a bank's checkers could not read it.
-    if (ctx.config().service == Service::accounts && event.function == Function::txn &&
-        !event.body.is<Transaction>())
-      throw std::runtime_error("a server says that a transaction succeeded, but sends no results");
-  }
-  ctx.operation(event);
-  if (lanes[lane].action != Function::none) report_action(lanes[lane].action, event, ctx);
-  Hold hold = lanes[lane].hold;
-  learn(event, hold, ctx);
-  const Lane ended = std::exchange(lanes[lane], {});
-  lanes[lane].hold = hold;
-  ctx.cancel_timer(Timer::retry, lane);
-  if (ended.fresh != Fresh::none) return continue_fresh(lane, ended, event, ctx);
-  think(lane, ctx);
-}
-
-// Frees the first lane for a story's action.
-void Client::interrupt(Ctx& ctx) {
-  const Lane ended = std::exchange(lanes.front(), {});
-  ctx.cancel_timer(Timer::think, 0);
-  if (ended.command.sequence != 0) ctx.operation(event_of(ended.command, OpPhase::indeterminate));
+  Link link(*this, ctx);
+  Driver::complete(lane, phase, result, server, link);
 }
 
 // The lowest sequence number that may still be asked for: all below it are over.

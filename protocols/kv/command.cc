@@ -1,6 +1,6 @@
 #include "protocols/kv/command.h"
 
-#include "protocols/kv/client.h"
+#include "protocols/kv/driver.h"
 #include "sim/base/text.h"
 #include "sim/check/by_node.h"
 #include "sim/core/transaction.h"

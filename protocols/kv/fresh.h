@@ -2,7 +2,7 @@
 // a fresh read, and retries each until it is answered. They are part of the history, marked with
 // OpEvent::fresh, and operations_complete.h waits for them.
 //
-// The first kv::Client goes on with the workload's other kinds of operation. If every server must
+// The first kv::Driver goes on with the workload's other kinds of operation. If every server must
 // answer, it then repeats all stages at each healthy one.
 #pragma once
 

@@ -4,7 +4,7 @@
 
 #include "protocols/kv/actions.h"
 #include "protocols/kv/bank.h"
-#include "protocols/kv/client.h"
+#include "protocols/kv/driver.h"
 #include "protocols/kv/fencing.h"
 #include "protocols/kv/linearizable.h"
 #include "protocols/kv/operations_complete.h"

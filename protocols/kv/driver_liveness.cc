@@ -2,13 +2,13 @@
 // a server never sees more than `outstanding` operations of a client.
 #include <algorithm>
 
-#include "protocols/kv/client.h"
+#include "protocols/kv/driver.h"
 
 namespace ordain::kv {
 namespace {
 
 // Of a large cluster, each run checks a random sample.
-std::vector<NodeId> servers_to_check(Client::Ctx& ctx) {
+std::vector<NodeId> servers_to_check(DriverCtx& ctx) {
   constexpr size_t kMostChecked = 7;
   std::vector<NodeId> servers = ctx.healthy_servers();
   while (servers.size() > kMostChecked) {
@@ -26,7 +26,7 @@ bool makes_further_checks(NodeId client, const ClientConfig& config) {
 
 }  // namespace
 
-void Client::on_liveness_phase(Ctx& ctx) {
+void Driver::begin_checks(DriverCtx& ctx) {
   const Config& config = ctx.config();
   if (!config.checks_liveness) return;
   // A random incarnation may be below an earlier one, which would make every command stale.
@@ -39,28 +39,16 @@ void Client::on_liveness_phase(Ctx& ctx) {
     lane.fresh = Fresh::due;
     lane.checks = checks;
   }
-  if (needs_session(ctx)) care_for(Function::open_session, ctx);
+  ctx.prepare();
   for (uint64_t i = 0; i < lanes.size(); ++i) {
     if (lanes[i].command.sequence != 0) continue;
     begin_fresh(i, Fresh::write, ctx);
     break;
   }
-  if (config.backoff == 1 && config.timeout == timeout_of_check({}, config)) return;
-  for (uint64_t i = 0; i < lanes.size(); ++i) {
-    if (lanes[i].fresh != Fresh::due && lanes[i].fresh != Fresh::retry) continue;
-    lanes[i].attempts = 1;
-    wait(lanes[i], i, ctx);
-  }
-}
-
-// With one attempt, the service may lack sessions: the check then retries with a new operation.
-bool Client::persists(const Lane& lane, const Config& config) {
-  if (config.attempts == 1) return false;
-  return config.checks_whole_service ? lane.fresh != Fresh::none : is_issued(lane.fresh);
 }
 
 // Returns whether the workload could now issue an operation of this further stage.
-bool Client::has_stage(Fresh stage, const Hold& hold, const Config& config) const {
+bool Driver::has_stage(Fresh stage, const Hold& hold, const Config& config) const {
   const auto is_all = [](Ratio share) { return share.num >= share.den; };
   switch (stage) {
     case Fresh::cas:
@@ -76,7 +64,7 @@ bool Client::has_stage(Fresh stage, const Hold& hold, const Config& config) cons
 }
 
 // Returns the stage after `ended`. After the last one, the lane starts over at its next server.
-Fresh Client::advance_check(Fresh ended, Lane& lane, const Config& config) const {
+Fresh Driver::advance_check(Fresh ended, Lane& lane, const Config& config) const {
   lane.checks.redirected = false;
   // A cas also reads, so it replaces the second client's read. Users' tests count on two fresh
   // operations for each client of the default workload.
@@ -96,12 +84,12 @@ Fresh Client::advance_check(Fresh ended, Lane& lane, const Config& config) const
   return Fresh::write;
 }
 
-bool Client::checks_liveness() const {
+bool Driver::checks_liveness() const {
   return std::any_of(lanes.begin(), lanes.end(),
                      [](const Lane& lane) { return lane.fresh != Fresh::none; });
 }
 
-void Client::begin_fresh(uint64_t lane, Fresh stage, Ctx& ctx) {
+void Driver::begin_fresh(uint64_t lane, Fresh stage, DriverCtx& ctx) {
   lanes[lane].fresh = stage;
   for (Lane& other : lanes) {
     if (other.fresh != Fresh::due) continue;
@@ -109,13 +97,14 @@ void Client::begin_fresh(uint64_t lane, Fresh stage, Ctx& ctx) {
     other.fresh = retries ? Fresh::retry : Fresh::none;
   }
   if (stage == Fresh::none) return think(lane, ctx);
-  ctx.cancel_timer(Timer::think, lane);
+  ctx.cancel_timer(ClientTimer::think, lane);
   invoke(lane, ctx);
 }
 
 // An operation that was refused or given up is replaced after a random pause, so that clients that
 // evict each other's sessions or abort each other's transactions do not stay in step.
-void Client::continue_fresh(uint64_t lane, const Lane& ended, const OpEvent& event, Ctx& ctx) {
+void Driver::continue_fresh(uint64_t lane, const Lane& ended, const OpEvent& event,
+                            DriverCtx& ctx) {
   if (ended.fresh == Fresh::retry) return think(lane, ctx);
   lanes[lane].checks = ended.checks;
   if (event.fresh || ended.fresh == Fresh::due) {
@@ -125,11 +114,11 @@ void Client::continue_fresh(uint64_t lane, const Lane& ended, const OpEvent& eve
   lanes[lane].fresh = ended.fresh;
   lanes[lane].attempts = ended.attempts;
   const Duration longest = timeout_of_check(ended, ctx.config());
-  ctx.set_timer(Timer::think, ctx.pick(Pick::think_time, longest / 100, longest), lane);
+  ctx.set_timer(ClientTimer::think, ctx.pick(ClientPick::think_time, longest / 100, longest), lane);
 }
 
 // A correct service may refuse a cas, a transfer or a change of a lock forever, but nothing else.
-bool Client::satisfies_check(const Lane& lane, OpPhase phase, const Config& config) {
+bool Driver::satisfies_check(const Lane& lane, OpPhase phase, const Config& config) {
   if (phase == OpPhase::ok) return is_issued(lane.fresh);
   if (phase != OpPhase::failed || !lane.sent || !is_issued(lane.fresh)) return false;
   if (lane.fresh > Fresh::read) return lane.fresh != Fresh::txn;
@@ -138,7 +127,7 @@ bool Client::satisfies_check(const Lane& lane, OpPhase phase, const Config& conf
 }
 
 // With one attempt, a late response is lost, so the timeout has to outgrow the latency.
-Duration Client::timeout_of_check(const Lane& lane, const Config& config) {
+Duration Driver::timeout_of_check(const Lane& lane, const Config& config) {
   const bool grows = config.backoff > 1 || config.attempts == 1;
   const Duration longest = std::max(config.timeout, grows ? config.max_timeout : Duration{});
   return fresh_timeout(config.timeout, longest, lane.attempts, config.servers);

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <array>
 
-#include "protocols/kv/client.h"
+#include "protocols/kv/driver.h"
 
 namespace ordain::kv {
 namespace {
@@ -11,19 +11,19 @@ BOOST_DEFINE_FIXED_ENUM_CLASS(PartChoice, uint8_t, read, write, compare_and_writ
 constexpr uint64_t kPartChoices = 3;
 constexpr uint32_t kMaxTransactionKeys = Transaction::kMaxParts / 2;
 
-bool draws_read(Fresh fresh, Client::Ctx& ctx) {
+bool draws_read(Fresh fresh, DriverCtx& ctx) {
   if (is_issued(fresh)) return fresh == Fresh::read;
   return ctx.config().reads.hit(ctx.pick(ClientPick::function, 0));
 }
 
 }  // namespace
 
-Command Client::draw_command(const Lane& lane, Ctx& ctx) {
+Command Driver::draw_command(const Lane& lane, DriverCtx& ctx) {
   const auto& config = ctx.config();
   Command command;
   command.client = self;
   command.sequence = incarnation * kPerIncarnation + issued;
-  command.key = config.keys > 1 ? ctx.pick(Pick::key, config.keys) : 0;
+  command.key = config.keys > 1 ? ctx.pick(ClientPick::key, config.keys) : 0;
   switch (config.service) {
     case Service::registers:
       draw_on_registers(lane.fresh, command, ctx);
@@ -43,13 +43,13 @@ Command Client::draw_command(const Lane& lane, Ctx& ctx) {
 
 // Each write of a run has a value of its own, small enough to be read in a story: with distinct
 // values a checker sees which write a read saw.
-int64_t Client::unique_value(const Command& command, Ctx& ctx) const {
+int64_t Driver::unique_value(const Command& command, DriverCtx& ctx) const {
   const auto& config = ctx.config();
   return (config.story_clients > 0 ? kValuesBesideStory : 0) +
          static_cast<int64_t>(command.sequence * config.clients - (self.value - config.servers));
 }
 
-void Client::draw_on_registers(Fresh fresh, Command& command, Ctx& ctx) {
+void Driver::draw_on_registers(Fresh fresh, Command& command, DriverCtx& ctx) {
   const auto& config = ctx.config();
   if (fresh == Fresh::txn) return draw_transaction(fresh, command, ctx);
   if (fresh == Fresh::cas) {
@@ -77,7 +77,8 @@ void Client::draw_on_registers(Fresh fresh, Command& command, Ctx& ctx) {
     command.body = Payload::make(parts);
     return;
   }
-  if (config.transactions.num > 0 && config.transactions.hit(ctx.pick(Pick::transaction, 0))) {
+  if (config.transactions.num > 0 &&
+      config.transactions.hit(ctx.pick(ClientPick::transaction, 0))) {
     return draw_transaction(fresh, command, ctx);
   }
   if (draws_read(fresh, ctx)) {
@@ -85,7 +86,7 @@ void Client::draw_on_registers(Fresh fresh, Command& command, Ctx& ctx) {
     return;
   }
   const auto known = seen.find(command.key);
-  if (known != seen.end() && config.cas.hit(ctx.pick(Pick::cas, 0))) {
+  if (known != seen.end() && config.cas.hit(ctx.pick(ClientPick::cas, 0))) {
     command.function = Function::cas;
     command.value = known->second;
     command.new_value = unique_value(command, ctx);
@@ -97,15 +98,15 @@ void Client::draw_on_registers(Fresh fresh, Command& command, Ctx& ctx) {
 
 // Over a few neighbouring keys, each read, written, or compared with what was last seen and then
 // written. Reads and compares come first.
-void Client::draw_transaction(Fresh fresh, Command& command, Ctx& ctx) {
+void Driver::draw_transaction(Fresh fresh, Command& command, DriverCtx& ctx) {
   const auto& config = ctx.config();
   const uint32_t most = std::min({config.transaction_keys, config.keys, kMaxTransactionKeys});
-  const uint64_t count = 1 + ctx.pick(Pick::parts, most);
+  const uint64_t count = 1 + ctx.pick(ClientPick::parts, most);
   const uint64_t first = command.key;
   std::array<PartChoice, kMaxTransactionKeys> choices{};
   Transaction parts;
   for (uint64_t i = 0; i < count; ++i) {
-    choices[i] = static_cast<PartChoice>(ctx.pick(Pick::part, kPartChoices));
+    choices[i] = static_cast<PartChoice>(ctx.pick(ClientPick::part, kPartChoices));
     if (choices[i] == PartChoice::write) continue;
     const uint64_t key = (first + i) % config.keys;
     const auto known = seen.find(key);
@@ -123,7 +124,7 @@ void Client::draw_transaction(Fresh fresh, Command& command, Ctx& ctx) {
   command.body = Payload::make(parts);
 }
 
-void Client::draw_on_locks(Fresh fresh, const Hold& hold, Command& command, Ctx& ctx) {
+void Driver::draw_on_locks(Fresh fresh, const Hold& hold, Command& command, DriverCtx& ctx) {
   const auto& config = ctx.config();
   if (draws_read(fresh, ctx)) {
     command.function = Function::read;
@@ -145,7 +146,7 @@ void Client::draw_on_locks(Fresh fresh, const Hold& hold, Command& command, Ctx&
   command.new_value = static_cast<int64_t>(hold.token);
 }
 
-void Client::draw_on_queues(Fresh fresh, Command& command, Ctx& ctx) {
+void Driver::draw_on_queues(Fresh fresh, Command& command, DriverCtx& ctx) {
   if (draws_read(fresh, ctx)) {
     command.function = Function::dequeue;
     return;
@@ -155,7 +156,7 @@ void Client::draw_on_queues(Fresh fresh, Command& command, Ctx& ctx) {
 }
 
 // An audit of all accounts, or a transfer from one to another.
-void Client::draw_on_accounts(Fresh fresh, Command& command, Ctx& ctx) {
+void Driver::draw_on_accounts(Fresh fresh, Command& command, DriverCtx& ctx) {
   constexpr uint64_t kMostMoved = 50;
   const auto& config = ctx.config();
   Transaction parts;
@@ -163,8 +164,8 @@ void Client::draw_on_accounts(Fresh fresh, Command& command, Ctx& ctx) {
     for (uint32_t key = 0; key < config.keys; ++key) parts.add({PartKind::read, false, key, 0});
   } else {
     const uint64_t from = command.key;
-    const uint64_t to = (from + 1 + ctx.pick(Pick::part, config.keys - 1)) % config.keys;
-    const auto amount = static_cast<int64_t>(1 + ctx.pick(Pick::parts, kMostMoved));
+    const uint64_t to = (from + 1 + ctx.pick(ClientPick::part, config.keys - 1)) % config.keys;
+    const auto amount = static_cast<int64_t>(1 + ctx.pick(ClientPick::parts, kMostMoved));
     parts.add({PartKind::add, true, from, -amount});
     parts.add({PartKind::add, true, to, amount});
   }
@@ -173,7 +174,7 @@ void Client::draw_on_accounts(Fresh fresh, Command& command, Ctx& ctx) {
   command.body = Payload::make(parts);
 }
 
-void Client::learn(const OpEvent& event, Hold& hold, Ctx& ctx) {
+void Driver::learn(const OpEvent& event, Hold& hold, DriverCtx& ctx) {
   const auto& config = ctx.config();
   const bool ok = event.phase == OpPhase::ok;
   if (config.service == Service::accounts) return;

@@ -1,10 +1,10 @@
 // The operations that a story gives the client (actions.h). They use its first lane.
 #include "protocols/kv/actions.h"
-#include "protocols/kv/client.h"
+#include "protocols/kv/driver.h"
 
 namespace ordain::kv {
 
-void Client::on_action(const ActionCall& call, Ctx& ctx) {
+void Driver::act(const ActionCall& call, DriverCtx& ctx) {
   const Config& config = ctx.config();
   const auto& operation = call.as<StoryOperation>();
   interrupt(ctx);
@@ -25,15 +25,10 @@ void Client::on_action(const ActionCall& call, Ctx& ctx) {
     command.value = operation.value;
     command.new_value = operation.new_value;
   }
-  if (call.to.valid()) server = call.to;
-  issue(0, ctx);
+  announce(0, ctx);
 }
 
-void Client::on_action_timeout(Ctx& ctx) {
-  if (lanes.front().action != Function::none) give_up(0, ctx);
-}
-
-void Client::report_action(Function action, const OpEvent& event, Ctx& ctx) const {
+void Driver::report_action(Function action, const OpEvent& event, NodeId server, Ctx& ctx) {
   if (event.phase == OpPhase::indeterminate) return finish_action(ctx, {kNoResponse});
   const bool is_transaction = action == Function::txn;
   if (event.phase == OpPhase::failed) {
