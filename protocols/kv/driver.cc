@@ -22,7 +22,7 @@ OpEvent event_of(const Command& command, OpPhase phase) {
 
 bool answers_with_value(Function function) {
   return function == Function::get || function == Function::read || function == Function::dequeue ||
-         function == Function::acquire;
+         function == Function::acquire || function == Function::call;
 }
 
 }  // namespace
@@ -82,11 +82,12 @@ void Driver::complete(uint64_t lane, OpPhase phase, const Result& result, NodeId
                       DriverCtx& ctx) {
   OpEvent event = event_of(lanes[lane].command, phase);
   event.asked = lanes[lane].sent;
-  event.fresh = satisfies_check(lanes[lane], phase, ctx.config());
+  event.fresh = satisfies_check(lanes[lane], phase, result.status, ctx.config());
   if (phase == OpPhase::ok) {
     if (answers_with_value(event.function)) event.value = result.value;
     event.has_value = result.has_value;
-    if (event.function == Function::txn) event.body = result.body;
+    if (event.function == Function::txn || event.function == Function::call)
+      event.body = result.body;
     // A Byzantine server may claim that, and a bank's checkers could not read it.
     if (ctx.config().service == Service::accounts && event.function == Function::txn &&
         !event.body.is<Transaction>())

@@ -100,13 +100,15 @@ struct Driver {
   // Ends the lane's operation, and goes on. A story shows `server` as the one that answered.
   void complete(uint64_t lane, OpPhase phase, const Result& result, NodeId server, DriverCtx& ctx);
 
-  // Issues a story's request in the first lane.
-  void act(const ActionCall& call, DriverCtx& ctx);
+  // Issues a story's request in the first lane: `own`, or else the call's StoryOperation.
+  void act(const ActionCall& call, DriverCtx& ctx, Payload own = {});
   bool is_acting() const { return lanes.front().action != Function::none; }
 
   void begin_checks(DriverCtx& ctx);  // after healing
   bool checks_liveness() const;
   static Duration timeout_of_check(const Lane& lane, const Config& config);
+
+  int64_t unique_value(uint64_t sequence, const Config& config) const;
 
  private:
   void think(uint64_t lane, DriverCtx& ctx, Duration first = {});  // and wait before that
@@ -120,7 +122,6 @@ struct Driver {
   void draw_on_locks(Fresh fresh, const Hold& hold, Command& command, DriverCtx& ctx);
   void draw_on_queues(Fresh fresh, Command& command, DriverCtx& ctx);
   void draw_on_accounts(Fresh fresh, Command& command, DriverCtx& ctx);
-  int64_t unique_value(const Command& command, DriverCtx& ctx) const;
   void learn(const OpEvent& event, Hold& hold, DriverCtx& ctx);
 
   // driver_story.cc
@@ -131,7 +132,7 @@ struct Driver {
   Fresh advance_check(Fresh ended, Lane& lane, const Config& config) const;
   void begin_fresh(uint64_t lane, Fresh stage, DriverCtx& ctx);
   void continue_fresh(uint64_t lane, const Lane& ended, const OpEvent& event, DriverCtx& ctx);
-  static bool satisfies_check(const Lane& lane, OpPhase phase, const Config& config);
+  static bool satisfies_check(const Lane& lane, OpPhase phase, Status status, const Config& config);
 };
 
 // The driver's context during one handler, with the client's part of the work.
@@ -142,6 +143,8 @@ class DriverCtx : public Context<Driver> {
 
   // Precedes the first operation after a start, and the first one after healing.
   virtual void prepare() {}
+  // Returns an operation of the client's own type, or nothing for one of the bundled workloads.
+  virtual Payload draw_own() { return {}; }
   // Begins the lane's operation, in place of any that the lane had. A later handler completes it.
   virtual void perform(uint64_t lane) = 0;
   // Stops the work on the lane's operation, which is over.

@@ -117,10 +117,12 @@ void Driver::continue_fresh(uint64_t lane, const Lane& ended, const OpEvent& eve
   ctx.set_timer(ClientTimer::think, ctx.pick(ClientPick::think_time, longest / 100, longest), lane);
 }
 
-// A correct service may refuse a cas, a transfer or a change of a lock forever, but nothing else.
-bool Driver::satisfies_check(const Lane& lane, OpPhase phase, const Config& config) {
+// A correct service may refuse a cas, a transfer, a change of a lock or an author's own operation
+// forever, but nothing else.
+bool Driver::satisfies_check(const Lane& lane, OpPhase phase, Status status, const Config& config) {
   if (phase == OpPhase::ok) return is_issued(lane.fresh);
   if (phase != OpPhase::failed || !lane.sent || !is_issued(lane.fresh)) return false;
+  if (lane.command.function == Function::call) return status == Status::mismatch;
   if (lane.fresh > Fresh::read) return lane.fresh != Fresh::txn;
   return lane.fresh == Fresh::write &&
          (config.service == Service::locks || config.service == Service::accounts);

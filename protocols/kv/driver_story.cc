@@ -4,16 +4,21 @@
 
 namespace ordain::kv {
 
-void Driver::act(const ActionCall& call, DriverCtx& ctx) {
+void Driver::act(const ActionCall& call, DriverCtx& ctx, Payload own) {
   const Config& config = ctx.config();
-  const auto& operation = call.as<StoryOperation>();
   interrupt(ctx);
   Lane& lane = lanes.front();
-  lane.action = operation.function;
   lane.addressee = call.to;
   Command& command = lane.command;
   command.client = self;
   command.sequence = incarnation * kPerIncarnation + ++issued;
+  if (own) {
+    lane.action = command.function = Function::call;
+    command.body = std::move(own);
+    return announce(0, ctx);
+  }
+  const auto& operation = call.as<StoryOperation>();
+  lane.action = operation.function;
   if (lane.action == Function::txn || config.transactions.num >= config.transactions.den) {
     command.function = Function::txn;  // the service may know nothing but transactions
     command.body = Payload::make(operation.parts);
@@ -42,7 +47,7 @@ void Driver::report_action(Function action, const OpEvent& event, NodeId server,
       if (is_transaction) result.named.push_back({key_name(ctx, part.key), value});
       if (!is_transaction && value) result.values.push_back(*value);
     }
-  } else if (action == Function::get && event.has_value) {
+  } else if ((action == Function::get || action == Function::call) && event.has_value) {
     result.values.push_back(event.value);
   }
   finish_action(ctx, std::move(result));

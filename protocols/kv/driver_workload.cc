@@ -23,6 +23,11 @@ Command Driver::draw_command(const Lane& lane, DriverCtx& ctx) {
   Command command;
   command.client = self;
   command.sequence = incarnation * kPerIncarnation + issued;
+  command.body = ctx.draw_own();
+  if (command.body) {
+    command.function = Function::call;
+    return command;
+  }
   command.key = config.keys > 1 ? ctx.pick(ClientPick::key, config.keys) : 0;
   switch (config.service) {
     case Service::registers:
@@ -43,10 +48,9 @@ Command Driver::draw_command(const Lane& lane, DriverCtx& ctx) {
 
 // Each write of a run has a value of its own, small enough to be read in a story: with distinct
 // values a checker sees which write a read saw.
-int64_t Driver::unique_value(const Command& command, DriverCtx& ctx) const {
-  const auto& config = ctx.config();
+int64_t Driver::unique_value(uint64_t sequence, const Config& config) const {
   return (config.story_clients > 0 ? kValuesBesideStory : 0) +
-         static_cast<int64_t>(command.sequence * config.clients - (self.value - config.servers));
+         static_cast<int64_t>(sequence * config.clients - (self.value - config.servers));
 }
 
 void Driver::draw_on_registers(Fresh fresh, Command& command, DriverCtx& ctx) {
@@ -59,12 +63,12 @@ void Driver::draw_on_registers(Fresh fresh, Command& command, DriverCtx& ctx) {
     command.function = Function::cas;
     command.key = latest->first;
     command.value = latest->second;
-    command.new_value = unique_value(command, ctx);
+    command.new_value = unique_value(command.sequence, config);
     return;
   }
   if (is_issued(fresh)) {
     const bool writes = fresh == Fresh::write;
-    const int64_t value = writes ? unique_value(command, ctx) : 0;
+    const int64_t value = writes ? unique_value(command.sequence, config) : 0;
     if (config.transactions.num < config.transactions.den) {
       command.function = writes ? config.write : config.read;
       command.value = value;
@@ -89,11 +93,11 @@ void Driver::draw_on_registers(Fresh fresh, Command& command, DriverCtx& ctx) {
   if (known != seen.end() && config.cas.hit(ctx.pick(ClientPick::cas, 0))) {
     command.function = Function::cas;
     command.value = known->second;
-    command.new_value = unique_value(command, ctx);
+    command.new_value = unique_value(command.sequence, config);
     return;
   }
   command.function = config.write;
-  command.value = unique_value(command, ctx);
+  command.value = unique_value(command.sequence, config);
 }
 
 // Over a few neighbouring keys, each read, written, or compared with what was last seen and then
@@ -117,7 +121,8 @@ void Driver::draw_transaction(Fresh fresh, Command& command, DriverCtx& ctx) {
   }
   for (uint64_t i = 0; i < count; ++i) {
     if (choices[i] == PartChoice::read) continue;
-    parts.add({PartKind::write, true, (first + i) % config.keys, unique_value(command, ctx)});
+    parts.add(
+        {PartKind::write, true, (first + i) % config.keys, unique_value(command.sequence, config)});
   }
   command.key = 0;
   command.function = Function::txn;
@@ -142,7 +147,7 @@ void Driver::draw_on_locks(Fresh fresh, const Hold& hold, Command& command, Driv
     return;
   }
   command.function = Function::write;
-  command.value = unique_value(command, ctx);
+  command.value = unique_value(command.sequence, config);
   command.new_value = static_cast<int64_t>(hold.token);
 }
 
@@ -152,7 +157,7 @@ void Driver::draw_on_queues(Fresh fresh, Command& command, DriverCtx& ctx) {
     return;
   }
   command.function = Function::enqueue;
-  command.value = unique_value(command, ctx);
+  command.value = unique_value(command.sequence, ctx.config());
 }
 
 // An audit of all accounts, or a transfer from one to another.
@@ -177,7 +182,7 @@ void Driver::draw_on_accounts(Fresh fresh, Command& command, DriverCtx& ctx) {
 void Driver::learn(const OpEvent& event, Hold& hold, DriverCtx& ctx) {
   const auto& config = ctx.config();
   const bool ok = event.phase == OpPhase::ok;
-  if (config.service == Service::accounts) return;
+  if (config.service == Service::accounts || event.function == Function::call) return;
   if (ok && event.function == Function::txn && event.body.is<Transaction>()) {
     for (const TransactionPart& part : event.body.as<Transaction>()) {
       if (part.has_value) seen[part.key] = part.value;

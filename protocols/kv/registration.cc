@@ -44,8 +44,8 @@ ClientConfig defaults(Retries retries) {
   return config;
 }
 
-ClientTable& with_pace(ClientTable& table, Retries retries = Retries::yes) {
-  table
+ClientTable& with_schedule(ClientTable& table) {
+  return table
       .field("outstanding", &ClientConfig::outstanding,
              "number of concurrent operations per client")
       .at_least(1)
@@ -57,7 +57,11 @@ ClientTable& with_pace(ClientTable& table, Retries retries = Retries::yes) {
       .range("think", &ClientConfig::think_low, &ClientConfig::think_high,
              "how long a client waits between operations")
       .no_time_scale()
-      .at_least(Duration{})
+      .at_least(Duration{});
+}
+
+ClientTable& with_pace(ClientTable& table, Retries retries = Retries::yes) {
+  with_schedule(table)
       .field("timeout", &ClientConfig::timeout,
              retries == Retries::yes
                  ? "time after which a client retries an operation on another server"
@@ -89,25 +93,31 @@ ClientTable& with_pace(ClientTable& table, Retries retries = Retries::yes) {
              "catch up by themselves");
 }
 
-ClientTable& with_registers(ClientTable& table, Retries retries = Retries::yes) {
-  table.field("reads", &ClientConfig::reads, "fraction of operations that are reads")
-      .field("cas", &ClientConfig::cas,
-             "fraction of the other operations that are compare-and-set");
-  return with_pace(table, retries);
+ClientTable& with_functions(ClientTable& table, bool has_cas = true) {
+  table.field("reads", &ClientConfig::reads, "fraction of operations that are reads");
+  if (!has_cas) return table;
+  return table.field("cas", &ClientConfig::cas,
+                     "fraction of the other operations that are compare-and-set");
 }
+
+ClientTable& with_registers(ClientTable& table) { return with_pace(with_functions(table)); }
 
 ClientTable& with_keys(ClientTable& table, const char* about) {
   return table.field("keys", &ClientConfig::keys, about).at_least(1).at_most(1'000'000);
 }
 
-ClientTable& with_transactions(ClientTable& table) {
+ClientTable& with_transaction_keys(ClientTable& table) {
   return table
-      .field("transactions", &ClientConfig::transactions,
-             "fraction of operations that are multi-key transactions")
       .field("transaction_keys", &ClientConfig::transaction_keys,
              "maximum number of keys per transaction")
       .at_least(1)
       .at_most(Transaction::kMaxParts / 2);
+}
+
+ClientTable& with_transactions(ClientTable& table) {
+  return with_transaction_keys(
+      table.field("transactions", &ClientConfig::transactions,
+                  "fraction of operations that are multi-key transactions"));
 }
 
 ClientTable& with_sessions(ClientTable& table) {
@@ -170,6 +180,12 @@ WorkloadEntry bank_workload(Retries retries) {
   return {"bank", "transfers between accounts, and audits of the total balance", share(table)};
 }
 
+WorkloadEntry transaction_workload(ClientTable& table) {
+  with_transaction_keys(with_keys(table, "number of keys"));
+  return {"kv", "transactions over a few keys, in which every written value is unique",
+          share(table), transaction_actions()};
+}
+
 std::vector<MutantEntry> machine_mutants(const std::string& folder, const std::string& divergence) {
   std::vector<MutantEntry> out = mutant_entries(mutants(), folder);
   for (size_t i = 0; i < out.size(); ++i) {
@@ -197,14 +213,32 @@ std::vector<WorkloadEntry> workloads() { return {kv_workload(false), register_wo
 
 std::vector<WorkloadEntry> transaction_workloads() {
   ClientTable table("kv", defaults(Retries::no));
-  with_keys(with_pace(table, Retries::no), "number of keys")
-      .field("transaction_keys", &ClientConfig::transaction_keys,
-             "maximum number of keys per transaction")
-      .at_least(1)
-      .at_most(Transaction::kMaxParts / 2);
-  return {bank_workload(Retries::no),
-          {"kv", "transactions over a few keys, in which every written value is unique",
-           share(table), transaction_actions()}};
+  return {bank_workload(Retries::no), transaction_workload(with_pace(table, Retries::no))};
+}
+
+WorkloadEntry driven_registers(bool has_cas) {
+  ClientConfig config;
+  if (!has_cas) config.cas = Ratio{0, 1};
+  ClientTable table("kv", config);
+  with_keys(with_schedule(with_functions(table, has_cas)), "number of keys");
+  if (has_cas)
+    return {"kv", "get, put and compare-and-set over a few keys", share(table), register_actions()};
+  WorkloadEntry out{"kv", "get and put over a few keys", share(table)};
+  add_action(out.actions, put_action());
+  add_action(out.actions, get_action());
+  return out;
+}
+
+WorkloadEntry driven_transactions() {
+  ClientConfig config;
+  config.transactions = Ratio{1, 1};
+  ClientTable table("kv", config);
+  return transaction_workload(with_schedule(table));
+}
+
+WorkloadEntry driven_calls() {
+  ClientTable table("calls");
+  return {"calls", "the operations that the client draws", share(with_schedule(table))};
 }
 
 ClientConfig client_config(const ClusterPlan& plan) {

@@ -20,6 +20,12 @@ std::vector<PropertyEntry> properties();
 std::vector<WorkloadEntry> transaction_workloads();
 std::vector<PropertyEntry> transaction_properties();
 
+// For clients whose authors write how an operation is sent and retried (<ordain/client.h>), and
+// which therefore have no keys about that.
+WorkloadEntry driven_registers(bool has_cas);
+WorkloadEntry driven_transactions();
+WorkloadEntry driven_calls();
+
 // To a protocol that drives a StateMachine by a log it adds all that comes with one:
 //   workloads   those two, "lock", "queue" and "bank", with transactions in "kv", and sessions that
 //               may end

@@ -15,6 +15,7 @@ TEST(GuideDocument, QuotesWorkingFiles) {
   const std::string root = test::source_dir() + "/";
   std::string files = test::read_text(root + "tests/guide/invariants_test.cc") +
                       test::read_text(root + "tests/guide/convergence_test.cc") +
+                      test::read_text(root + "tests/guide/driven_client_test.cc") +
                       test::read_text(root + "tests/guide/own_client_test.cc") +
                       test::read_text(root + "tests/guide/empty_pass_test.cc") +
                       test::read_text(root + "tests/guide/kinds_test.cc") +

@@ -73,7 +73,7 @@ struct Client {
   BOOST_DESCRIBE_CLASS(Client, (), (number, last, is_waiting), (), ())
 };
 
-// Adds the mutants to the client that the manual quotes.
+// Adds the mutants to the client to which the manual refers.
 struct Faulty {
   using Ctx = Context<Faulty>;
   using Config = EchoConfig;

@@ -101,9 +101,10 @@ class Script {
 
   // CLIENTS
 
-  // Makes a client of kv.h issue an operation, and returns the invocation, which has the written
-  // value. The client c1 first sends it to n1, c2 to n2, and so on. For other operations and
-  // clients, use choose() and fire(). run_until() never fires a client's timer "think".
+  // Makes a client of kv.h or client.h issue an operation, and returns the invocation, which has
+  // the written value. With kv.h, c1 first sends it to n1, c2 to n2, and so on. For other
+  // operations and clients, use choose() and fire(). run_until() never fires a client's timer
+  // "think".
   OpEvent write(Name client, uint64_t key = 0, Line line = Line::here());
   OpEvent read(Name client, uint64_t key = 0, Line line = Line::here());
   // Returns the client's latest invocation or completion.
