@@ -208,7 +208,7 @@ foreach(part maelstrom hosts cluster lab)
   set_tests_properties(container.${part} PROPERTIES LABELS container TIMEOUT 600 SKIP_RETURN_CODE 77)
 endforeach()
 foreach(part module common setup builds edits packages maintenance procfile project recovery job
-    command differences files probes switch sanitizers sanitizer_runtimes fault_kinds)
+    command differences files probes switch sanitizers sanitizer_runtimes fault_kinds stories)
   add_test(NAME servers.${part}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/servers/${part}_test.py $<TARGET_FILE:ordain>)
   set_tests_properties(servers.${part} PROPERTIES LABELS servers TIMEOUT 600 SKIP_RETURN_CODE 77)

@@ -9,6 +9,8 @@
 namespace ordain::cluster {
 namespace {
 
+constexpr Duration kGreetingTimeout = seconds(20);
+
 std::vector<std::string> client_variables(uint64_t seed, const Client::Ctx& ctx) {
   constexpr uint64_t kClientSeeds = uint64_t{1} << 31;  // fits every language's integers
   const HostConfig& config = ctx.config();
@@ -47,6 +49,10 @@ void Client::on(const StartClient& /*start*/, NodeId from, Ctx& ctx) {
   how.files = ctx.config().layout->files(how.node);
   operations_.has_model = ctx.config().layout->check.model != check::verdict::kNoModel;
   how.environment = client_variables(how.seed, ctx);
+  if (ctx.config().has_story_clients) {
+    how.environment.emplace_back("ORDAIN_STORY=1");
+    ctx.set_timer(Timer::overdue, kGreetingTimeout);
+  }
   carry_out(host_.start(std::move(how), ctx), ctx);
 }
 
@@ -59,11 +65,19 @@ void Client::on(const EndPolling& /*notice*/, NodeId /*from*/, Ctx& ctx) {
   if (host_.is_running()) carry_out(host_.step({.text = "timeout\n"}, ctx), ctx);
 }
 
+void Client::on_liveness_phase(Ctx& ctx) {
+  final_.heal(ctx.config(), ctx);
+  if (ctx.config().has_story_clients) requests_.heal(ctx);
+}
+
 void Client::on_timer(Timer timer, Ctx& ctx) {
   if (!host_.is_running()) return;
-  const std::string text = timer == Timer::final_reads ? final_.on_timer(ctx.config(), ctx) : "";
-  if (timer == Timer::final_reads && text.empty()) return;
-  carry_out(host_.step({.text = text}, ctx), ctx);
+  if (timer == Timer::overdue) return requests_.require_greeting();
+  if (timer != Timer::final_reads && timer != Timer::poll)
+    return carry_out(host_.step({}, ctx), ctx);
+  const std::string text = timer == Timer::poll ? requests_.next_line(ctx.config(), ctx)
+                                                : final_.on_timer(ctx.config(), ctx);
+  if (!text.empty()) carry_out(host_.step({.text = text}, ctx), ctx);
 }
 
 void Client::carry_out(const ProgramOutput& output, Ctx& ctx) {
@@ -82,6 +96,7 @@ void Client::carry_out(const ProgramOutput& output, Ctx& ctx) {
   }
   if (host_.is_running()) return final_.pace(ctx);
   record("\n", ctx);
+  if (ctx.config().has_story_clients) requests_.on_exit();
   ctx.fact(ClientExited{});
 }
 
@@ -90,10 +105,11 @@ void Client::record(const std::string& text, Ctx& ctx) {
     for (const std::string& line : hosting::complete_lines(partial_line_, text)) {
       if (line.find_first_not_of(" \t") == std::string::npos || host_.is_announcement(line))
         continue;
-      if (final_.is_in_round() && OperationReader::is_wait(line)) {
+      if (final_.is_in_round() && OperationReader::line_of_type(line, "wait")) {
         final_.end_round(ctx);
         continue;
       }
+      if (ctx.config().has_story_clients && requests_.takes_greeting(line, ctx)) continue;
       const bool had_own_workload = operations_.has_own_workload();
       const OpEvent op = operations_.read(line);
       if (!had_own_workload && operations_.has_own_workload() &&
@@ -104,6 +120,7 @@ void Client::record(const std::string& text, Ctx& ctx) {
       ctx.operation(op);
       host_.note_operation(op, ctx);
       final_.on_operation(op, ctx.config(), ctx);
+      if (ctx.config().has_story_clients) requests_.on_operation(op, ctx.config(), ctx);
     }
   } catch (const NodeError& error) {
     throw NodeError(error.property(), ctx.config().name(ctx.self()) + " " + error.what(),

@@ -7,6 +7,7 @@
 #include "protocols/cluster/final_phase.h"
 #include "protocols/cluster/host.h"
 #include "protocols/cluster/operation_reader.h"
+#include "protocols/cluster/story_requests.h"
 #include "sim/core/node_table.h"
 
 namespace ordain::cluster {
@@ -35,7 +36,9 @@ class Client {
   void on(const NextRound& round, NodeId from, Ctx& ctx);
   void on(const EndPolling& notice, NodeId from, Ctx& ctx);
   void on_timer(Timer timer, Ctx& ctx);
-  void on_liveness_phase(Ctx& ctx) { final_.heal(ctx.config(), ctx); }
+  void on_liveness_phase(Ctx& ctx);
+  void on_action(const ActionCall& call, Ctx& ctx) { requests_.begin(call, ctx); }
+  void on_action_timeout(Ctx& ctx) { requests_.give_up(ctx); }
 
   void encode(Encoder& out) const { host_.encode(out); }
   std::shared_ptr<const SocketUse> sockets_used() const { return host_.sockets_used(); }
@@ -50,6 +53,7 @@ class Client {
   std::string partial_line_;
   bool started_ = false;
   FinalPhase final_;
+  StoryRequests requests_;
 };
 
 }  // namespace ordain::cluster

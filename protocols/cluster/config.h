@@ -41,8 +41,9 @@ struct HostConfig : ScenarioConfig {
   std::vector<HostEntry> hosts{};              // by node
   std::vector<const ServerLayout*> servers{};  // by node; null for other hosts
   uint32_t first_client = 0, clients = 0;
-  bool verify = false;       // ClusterPlan::cold_start
-  Duration clients_start{};  // at the earliest
+  bool verify = false;             // ClusterPlan::cold_start
+  Duration clients_start{};        // at the earliest
+  bool has_story_clients = false;  // then all clients are
 
   const std::string& name(NodeId node) const { return hosts[node.value].name; }
   bool is_client(NodeId node) const { return node.value - first_client < clients; }

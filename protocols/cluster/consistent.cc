@@ -8,6 +8,7 @@
 #include "protocols/cluster/config.h"
 #include "protocols/cluster/judge_history.h"
 #include "protocols/cluster/messages.h"
+#include "protocols/cluster/story_actions.h"
 #include "sim/check/declared_model.h"
 #include "sim/check/named_call.h"
 #include "sim/check/verdict/prefix_checks.h"
@@ -23,7 +24,8 @@ class Consistent final : public PropertyOf<Consistent> {
         declarations_(plan.config_as<ScenarioConfig>().declarations),
         servers_(plan.servers),
         clients_(plan.clients),
-        rules_(plan.rules()) {}
+        rules_(plan.rules()),
+        needs_results_(!is_scripted(plan)) {}
   std::string_view name() const override { return kConsistent; }
   std::vector<const FactType*> facts() const override {
     std::vector<const FactType*> out = fact_types<ClientExited, AssertionHeld, OwnWorkload>();
@@ -51,10 +53,11 @@ class Consistent final : public PropertyOf<Consistent> {
       judge(check::verdict::TestRule::prefix, report);
     }
   }
+  void on_heal(const std::vector<NodeId>& /*core*/) override { needs_results_ |= clients_ > 0; }
   void finish(Report& report) override {
     if (!report.violations().empty()) return;
     const Judged judged = judge(check::verdict::TestRule::consistency, report);
-    if (!report.violations().empty() || judged == Judged::unusable) return;
+    if (!report.violations().empty() || judged == Judged::unusable || !needs_results_) return;
     if (layout_->has_check_command) {
       if (exited_.size() == clients_ && !history_.empty())
         return run_check_command(history_, *layout_, servers_, rules_, report);
@@ -78,13 +81,14 @@ class Consistent final : public PropertyOf<Consistent> {
     HistoryCheck how = layout_->check;
     how.model = check::model_in_force(how.model, history_);
     return judge_history(history_, how, servers_, report, rule,
-                         is_own_workload_ && has_other_check_);
+                         is_own_workload_ && has_other_check_, needs_results_);
   }
 
   std::shared_ptr<const Layout> layout_;
   std::shared_ptr<const hosting::Declarations> declarations_;  // null: there are none
   uint32_t servers_, clients_;
   EngineRules rules_;
+  bool needs_results_;  // a story decides what its run must show, until healing frees the clients
   check::verdict::PrefixSchedule prefixes_;
   std::vector<OpRecord> history_;
   std::set<NodeId> exited_;

@@ -60,6 +60,10 @@ void report_refusal(const std::vector<OpRecord>& history, const Problem& problem
   report_malformed(at, shown.text(), "model", report);
 }
 
+bool is_decided_by_final_reads(const std::string& model) {
+  return check::is_polled_model(model) || model == "total-queue" || model == "set-full";
+}
+
 // Enough operations must have succeeded, whatever checks them.
 Judged judge_successes(const check::verdict::Recording& recording, const HistoryCheck& plan,
                        Report& report) {
@@ -78,14 +82,15 @@ bool may_lack_model(const HistoryCheck& how) { return how.as_map().items().empty
 
 Judged judge_history(const std::vector<OpRecord>& history, const HistoryCheck& how,
                      uint32_t servers, Report& report, check::verdict::TestRule rule,
-                     bool is_own_workload) {
+                     bool is_own_workload, bool needs_results) {
   const bool is_prefix = rule == check::verdict::TestRule::prefix;
   check::verdict::Recording recording;
   for (const OpRecord& record : history) recording.add(record);
   HistoryCheck plan = how;
   plan.servers = servers;
   if (how.model == check::verdict::kNoModel)
-    return is_prefix ? Judged::without_model : judge_successes(recording, plan, report);
+    return is_prefix || !needs_results ? Judged::without_model
+                                       : judge_successes(recording, plan, report);
 
   const bool is_guessed = how.model.empty() && !check::verdict::is_isolation_property(how.property);
   Report misfit;
@@ -109,7 +114,10 @@ Judged judge_history(const std::vector<OpRecord>& history, const HistoryCheck& h
           ruling.reason += '\n' + advice;
         }
       }
-      recording.report(ruling, kConsistent, report);
+      const bool lacks_final_reads = ruling.kind == check::verdict::Ruling::Kind::undecided &&
+                                     is_decided_by_final_reads(how.model);
+      if (needs_results || !(ruling.lacks_results || lacks_final_reads))
+        recording.report(ruling, kConsistent, report);
       return Judged::by_model;
     }
     report_mixed_keys(history, *other_keys, how.model, refusals);

@@ -23,9 +23,11 @@ bool may_lack_model(const HistoryCheck& how);
 
 // Reports a violation of `consistent` or `well_formed`, or why the history decides nothing.
 // With `is_own_workload`, which requires may_lack_model(), a violated model decides nothing.
+// Without `needs_results`, it does not matter how few operations have succeeded, nor that the
+// history has no final reads.
 Judged judge_history(const std::vector<OpRecord>& history, const HistoryCheck& how,
                      uint32_t servers, Report& report,
                      check::verdict::TestRule rule = check::verdict::TestRule::consistency,
-                     bool is_own_workload = false);
+                     bool is_own_workload = false, bool needs_results = true);
 
 }  // namespace ordain::cluster

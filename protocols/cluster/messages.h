@@ -113,6 +113,11 @@ struct OwnWorkload {  // a client's operations need not mean what their names su
                                         .kind = FactKind::bookkeeping};
 };
 BOOST_DESCRIBE_STRUCT(OwnWorkload, (), ())
+struct TakesRequests {
+  static constexpr FactMeaning kMeaning{.sentence = "is ready for the story's requests",
+                                        .kind = FactKind::bookkeeping};
+};
+BOOST_DESCRIBE_STRUCT(TakesRequests, (), ())
 // These two occur only with a recovery deadline.
 struct FaultsEnded {
   static constexpr FactMeaning kMeaning{.sentence = "begins to wait for the recovery",

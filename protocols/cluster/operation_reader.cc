@@ -149,12 +149,13 @@ OpEvent OperationReader::read(const std::string& line) {
   }
 }
 
-bool OperationReader::is_wait(const std::string& line) {
+std::optional<Datum> OperationReader::line_of_type(const std::string& line, std::string_view type) {
+  if (line.find(type) == line.npos) return std::nullopt;
   try {
-    return line.find("\"wait\"") != line.npos &&
-           member_of(parse_event(line), "type").text() == "wait";
+    const Datum event = parse_event(line);
+    return member_of(event, "type").text() == type ? std::optional(event) : std::nullopt;
   } catch (const NodeError&) {  // read() explains it
-    return false;
+    return std::nullopt;
   }
 }
 

@@ -21,7 +21,8 @@ class OperationReader {
   AnsweringServers& servers() { return servers_; }  // needs the packets between the lines
   bool has_own_workload() const { return has_own_workload_; }           // an invocation has said so
   const std::optional<TakesRounds>& rounds() const { return rounds_; }  // likewise
-  static bool is_wait(const std::string& line);  // it ends a round, and is no operation
+  // Parses a line that is no operation, such as "wait". Returns nothing if it has another type.
+  static std::optional<check::Value> line_of_type(const std::string& line, std::string_view type);
 
  private:
   struct Open {

@@ -10,6 +10,7 @@
 #include "protocols/cluster/server.h"
 #include "protocols/cluster/setup.h"
 #include "protocols/cluster/start_date.h"
+#include "protocols/cluster/story_actions.h"
 #include "sim/base/quirks/runner.h"
 #include "sim/core/shared_boot.h"
 #include "sim/program/bound_properties.h"
@@ -100,8 +101,12 @@ std::vector<Problem> check_plan(const ClusterPlan& plan, const Layout& layout) {
     return {{"",
              "the scenario has " + std::to_string(plan.servers) +
                  " nodes, but the cluster file has " + std::to_string(servers),
-             "", "use the cluster file with which the scenario was saved"}};
+             "",
+             plan.story ? R"(remove "nodes", or use another cluster file)"
+                        : "use the cluster file with which the scenario was saved"}};
   }
+  if (std::vector<Problem> problems = check_story(plan, layout.has_job); !problems.empty())
+    return problems;
   if (layout.has_job && plan.clients > 0)
     return {{"", "a job has no clients", "", "omit --concurrency, or use another cluster file"}};
   if (layout.job_reference && plan.config_as<ScenarioConfig>().date_offset != Duration{}) {
@@ -136,6 +141,7 @@ std::vector<std::unique_ptr<NodeTable>> build_hosts(const ClusterPlan& plan,
   config->layout = layout;
   config->first_client = plan.servers;
   config->clients = plan.clients;
+  config->has_story_clients = plan.story_clients > 0;
   if (const auto* clients = static_cast<const ProgramClients*>(plan.workload_config.get())) {
     config->clients_start = clients->start;
   }
@@ -185,6 +191,7 @@ Protocol protocol(Layout layout) {
       *config_table(), [shared](const ClusterPlan& plan) { return log_additions(plan, *shared); });
   out.workloads = {
       {"programs", "the cluster file's clients choose their own operations", clients_table()}};
+  out.actions = story_actions();
   out.properties = cluster_properties(shared, names_of_servers(*shared, true));
   out.properties.push_back(hosting::assertion_property());
   out.facts = fact_types<ServerReady, ClientsStarted, ClientExited, RestartProgress,

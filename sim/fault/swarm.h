@@ -54,6 +54,7 @@ struct SampledFault {
 struct SwarmDraw {
   std::vector<std::string> on;  // "loss 3.1%", "crash every 1.2s"
   std::vector<detail::SampledFault> sampled{};
+  std::vector<uint32_t> waiting_rules{};  // their ids; see StorySpec::awaits_clients
 };
 
 // Draws from stream `fault` and adds what is on to the configuration.

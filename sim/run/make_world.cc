@@ -4,6 +4,7 @@
 
 #include "sim/base/quirks/program_host.h"
 #include "sim/fault/sampled_rules.h"
+#include "sim/story/story.h"
 #include "sim/world/driver_node.h"
 
 namespace ordain {
@@ -29,6 +30,15 @@ World make_run_world(const RunSpec& spec, uint64_t seed, Strategy* strategy, Swa
     Choices choices(seed);
     choices.set_overrides(spec.overrides);
     keep_sampled_rules(world.faults, choices);
+  }
+  // Faults that recur from the start could keep real servers from ever becoming ready.
+  for (FaultRule& rule : world.faults) {
+    const bool is_sampled = rule.id != kByPlace && rule.id >= kFirstSwarmRule;
+    if (!spec.story || !spec.story->awaits_clients || !is_sampled ||
+        rule.trigger.kind == TriggerKind::at)
+      continue;
+    rule.trigger.needs_arming = true;
+    swarm.waiting_rules.push_back(rule.id);
   }
   world.story = spec.story;
   spare_driver_links(world.groups, world.network);

@@ -294,6 +294,8 @@ struct Protocol {
   // Returns the shell commands that start its programs without Ordain, for a failure's start.sh.
   // `versions` has each server's name and installed version. Null: there is no such script.
   std::function<std::string(const std::map<std::string, std::string>& versions)> start_script{};
+  // Adds the keys that a story may leave to the cluster file. Null: there are none.
+  std::function<void(Value& tree)> complete_story{};
   // The unsigned fields of its facts, messages and states that are not plain numbers, by name.
   // Empty: a condition may compare any of them with a story's words.
   std::vector<std::pair<std::string, FieldMeaning>> field_meanings{};

@@ -128,6 +128,10 @@ struct StorySpec {
   std::optional<uint32_t> first_added{};  // none without a continuation
   std::optional<Time> until{};            // none: the run ends as the scenario would
 
+  // The run's policy arms the first entry and the swarm's rules once the clients' programs are
+  // ready.
+  bool awaits_clients = false;
+
   bool is_drawn = false;  // for one run of a swarm, whose other runs have other entries
 
   bool may_grow() const { return is_playground || first_added.has_value(); }

@@ -157,7 +157,7 @@ bool StoryDirector::try_to_begin(size_t position, bool is_last_chance) {
   const Obstacle obstacle = begin(progress_.firings[position]);  // it may end the firing
   progress_.entries[index].obstacle = obstacle.text;
   if (obstacle.text.empty()) return true;
-  if (world_.groups().subject() == TestSubject::workload &&
+  if (world_.groups().subject() != TestSubject::protocol &&
       awaits_first_leader(TargetKind::follower) && depends_on_election(story_.entries[index])) {
     progress_.entries[index].obstacle =
         R"(no leader is known, because the program has not reported the fact "elected"; )"
@@ -255,7 +255,7 @@ StoryDirector::Obstacle StoryDirector::begin_action(Firing& firing) {
   narrate(index, node,
           entry.text + (call.subject != entry.call.subject ? " (" + name(call.subject) + ")" : "") +
               (call.to.valid() ? ", sent to " + name(call.to) : ""));
-  if (world_.groups().subject() == TestSubject::workload && entry.performer == Performer::client)
+  if (world_.groups().subject() != TestSubject::protocol && entry.performer == Performer::client)
     call.subjects = servers_by_promise(world_, node, world_.view(group_).leader);
   if (const TraceEvent* narrated = world_.trace().latest())
     progress_.hook_calls.push_back(

@@ -7,6 +7,9 @@ namespace ordain {
 Time StoryProgress::end() const {
   constexpr Duration kEpilogue = milliseconds(500);  // lets the last entry take effect
   constexpr Duration kTriggerWait = seconds(30);
+  constexpr Duration kLongestStart = seconds(120);  // of real servers and their clients
+  if (spec->awaits_clients && entries.front().begun == 0)
+    return std::max(busy_until + kTriggerWait, Time{kLongestStart.ns});
   return unfinished == 0 ? settled_at + kEpilogue : std::max(busy_until, settled_at) + kTriggerWait;
 }
 
@@ -63,6 +66,8 @@ void StoryProgress::note_unfinished(uint32_t index) {
   } else if (reason.empty() && lacks_trigger) {
     reason = R"(nothing matched its "when" in time; it must stand directly after the entry that )"
              "causes the match";
+  } else if (reason.empty() && spec->awaits_clients && index == 0 && busy_until == Time{}) {
+    reason = "the run ended before the servers were ready; `ordain test` says why they are not";
   } else if (reason.empty()) {
     reason = R"(the run ended first; raise or remove "duration")";
   }

@@ -8,6 +8,7 @@ servers() { tests/servers/check.py "$ordain" "$1" --share "$part"; }
 line 'etcd with partitions, kills and power losses: 10 repeats have one digest' servers etcd_repeats
 line 'etcd passes 50 seeds' servers etcd_passes
 line 'a stale etcd read is found in 20 seeds, and shrinks to 2 faults' servers etcd_stale_read
+line 'one story passes on the bundled Raft and on etcd' servers etcd_story
 line 'a lost Redis write is found in 20 seeds, and shrinks to 2 faults' servers redis_lost_write
 line 'Redis loses nothing without faults' servers redis_without_faults
 line "the Asio example's bug is found in 20 seeds, and shrinks to 2 faults" servers asio_bug

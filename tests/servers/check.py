@@ -148,12 +148,25 @@ def spark():
     print(f"the sums are right, and both runs have the digest {report['digest']}")
 
 
+def etcd_story() -> None:
+    """The story differs only in its system, and shows the stale read of a serializable client."""
+    story = ROOT / "tools/examples/etcd/story.json"
+    Path(scratch.name, "etcd.json").write_text(story.read_text())
+    Path(scratch.name, "raft.json").write_text(story.read_text().replace('"cluster"', '"raft"'))
+    ordain("run raft.json --seeds 1..100", [])
+    ordain("run etcd.json --seeds 1..3", example("etcd"))
+    stale = ordain("run etcd.json --seed 1", example("etcd", "reads=serializable"), statuses=(1,))
+    assert "but got red" in stale.stdout, stale.stdout
+    print("one story passes on Raft and on etcd")
+
+
 def ci():
     first_failure(example("asio"))
     passes(example("asio", "version=fixed"), 5)
     report = ordain("test --no-store --seed 1 --time-limit 6 --verify", example("etcd")).report
     print("etcd passes, and a second run is identical:", report["statistics"]["operations"])
     assert report["statistics"]["operations"]["ok"] > 10
+    etcd_story()
 
 
 PARTS = {
@@ -161,6 +174,7 @@ PARTS = {
     "etcd_repeats": etcd_repeats,
     "etcd_passes": lambda: passes(example("etcd"), share(50)),
     "etcd_speed": etcd_speed,
+    "etcd_story": etcd_story,
     "etcd_stale_read": lambda: finds_and_shrinks(example("etcd", "reads=serializable")),
     "redis_lost_write": lambda: finds_and_shrinks(example("redis")),
     "redis_without_faults": lambda: passes(example("redis"), share(5), "--nemesis none"),

@@ -87,6 +87,7 @@ ExaminedFailure examine_for_why(const Registry& registry, const PreparedRun& fai
 std::string cause_among_faults(const Scenario& shrunk) {
   const Value* minimal = shrunk.repro()->find("minimal");
   const size_t faults = shrunk.faults.size();
+  if (shrunk.story) return "";  // it may need the faults among its entries
   if (faults == 0) return "The failure needs none of the scenario's faults. ";
   if (minimal == nullptr || !minimal->flag) {
     return "The failure shrinks to " + count(faults, "fault") + ", and may need fewer. ";

@@ -16,7 +16,7 @@
 #include "sim/base/error.h"
 #include "sim/base/over_budget.h"
 #include "sim/base/strings.h"
-#include "sim/core/node_error.h"
+#include "sim/core/run_refused.h"
 #include "sim/platform/handler_output.h"
 #include "sim/platform/platform.h"
 #include "sim/platform/run_ahead.h"
@@ -143,6 +143,8 @@ Report exception_report() {
     return error_report(
         "undecided: " + reason_of(error) + "; use a smaller input, or allow more memory",
         kOutOfBudget);
+  } catch (const RunRefused& error) {
+    return error_report(error.what(), kBadInput);
   } catch (const RunAborted& error) {
     return error_report(error.what(), kInternalError);
   } catch (const std::exception& error) {

@@ -34,19 +34,20 @@ Colour colour_of(EventKind kind, bool liveness_stop) {
 void Story::take(const TraceEvent& event) {
   if (has_real_servers_ || shows_messages_) headline_.take(event);
   if (has_real_servers_ && idle_step_downs_.take(event)) return;
-  const bool is_own_line = event.kind == EventKind::log && !is_notable_remark(event);
+  const bool is_log = event.kind == EventKind::log && !is_story_event(event);
+  const bool is_own_line = is_log && !is_notable_remark(event);
   if (has_real_servers_ && (is_own_line || is_completion(event))) {
     if (recent_.size() == kRecentEvents) recent_.pop_front();
     recent_.push_back(event);
   }
-  if (has_real_servers_ && event.kind == EventKind::log) {
+  if (has_real_servers_ && is_log) {
     if (is_own_line || !remarks_.insert(event.payload.as<LogLine>().text).second) return;
   }
   std::optional<TimelineEntry> entry = narrator_.take(event, Importance::routine);
   if (!entry) return;
   if (event.kind == EventKind::deliver) entry->topic = *message_names_.emplace(entry->topic).first;
   entry->message = {};  // a parsed message can be large, and the entry has its text
-  if (has_real_servers_ && event.kind == EventKind::log) entry->topic = "";
+  if (has_real_servers_ && is_log) entry->topic = "";
   last_.push_back(std::move(*entry));
   if (shows_messages_ && last_.size() <= kLastEntries) return;
   condenser_.add(std::move(last_.front()));

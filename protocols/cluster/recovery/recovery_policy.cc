@@ -16,6 +16,7 @@
 #include "sim/run/program_policy.h"
 #include "sim/run/run_bound.h"
 #include "sim/scenario/lone_command.h"
+#include "sim/story/story.h"
 
 namespace ordain::cluster {
 namespace {
@@ -95,9 +96,14 @@ void make_control_run(Reruns& reruns, uint64_t seed, RecoveryProperty& property)
   pass_sockets(control.world(), property);
   const RunResult result = control.finish();
   keep_sanitizer_report(result.violations, "faults", reruns);
-  property.take_control_run(result.history, result.liveness.outcome != LivenessOutcome::unchecked &&
-                                                result.violations.empty() &&
-                                                result.objections.empty());
+  // Without their story, its clients are idle until healing.
+  const auto counts = [&](const VerdictReason& objection) {
+    return objection.rule != VerdictRule::before_healing || spec.group().naming.story_clients == 0;
+  };
+  property.take_control_run(
+      result.history, result.liveness.outcome != LivenessOutcome::unchecked &&
+                          result.violations.empty() &&
+                          std::none_of(result.objections.begin(), result.objections.end(), counts));
 }
 
 Undecided stuck_because(std::string signature, std::string clause) {
@@ -329,6 +335,7 @@ class RecoveryPolicy final : public ordain::detail::ProgramPolicy {
   void on_observations(const PolicyContext& run) override {
     ProgramPolicy::on_observations(run);
     for (const FactEvent& event : run.world.observations().facts) {
+      if (event.fact.is<TakesRequests>()) count_ready_client(run);
       if (!event.fact.is<CommandStaysBusy>()) continue;
       is_busy_command_ = true;
       run.monitor.report().probe(kChargedForWork);
@@ -348,13 +355,20 @@ class RecoveryPolicy final : public ordain::detail::ProgramPolicy {
   std::optional<Violation> violation_of_rerun() const override { return reruns_.sanitizer_report; }
 
  private:
+  void count_ready_client(const PolicyContext& run) {
+    const StorySpec* story = reruns_.spec->story.get();
+    if (story == nullptr || !story->awaits_clients || ++ready_clients_ != story->clients) return;
+    for (const uint32_t rule : run.swarm.waiting_rules) run.world.arm_rule(rule);
+    run.world.arm_rule(story_rule(0));
+  }
   void judge_recovery(const PolicyContext& run);
   void judge_interference(const PolicyContext& run) const;
 
   bool is_on_ = false;
   Reruns reruns_;
   bool is_busy_command_ = false;
-  Undecided stuck_excuse_;  // why a cluster that does not recover is not at fault, if it is not
+  uint32_t ready_clients_ = 0;  // for the story's requests
+  Undecided stuck_excuse_;      // why a cluster that does not recover is not at fault, if it is not
 };
 
 // The last fifth of the grace period is left for the final reads, which may still show a lost

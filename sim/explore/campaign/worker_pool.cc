@@ -20,7 +20,7 @@
 
 #include "sim/base/text.h"
 #include "sim/check/lin/deferred_check.h"
-#include "sim/core/node_error.h"
+#include "sim/core/run_refused.h"
 #include "sim/explore/campaign/wire.h"
 #include "sim/explore/campaign/worker_alarm.h"
 #include "sim/explore/campaign/worker_death.h"
@@ -35,6 +35,7 @@ namespace {
 
 constexpr uint32_t kNone = ~uint32_t{0};
 constexpr uint64_t kAbortedMark = uint64_t{1} << 32;  // in place of a number; a reason follows
+constexpr uint64_t kRefusedMark = kAbortedMark + 1;   // likewise
 constexpr int kMostKills = 5;                         // of the workers of one number, from outside
 
 // Signals that a run does not raise against itself: the OOM killer's, or an operator's.
@@ -255,7 +256,7 @@ void Pool::serve(const Worker& worker, int pipe) noexcept {
       message.number(number);
       message.text(answer);
     } catch (const RunAborted& error) {
-      message.number(kAbortedMark);
+      message.number(detail::is_exception<RunRefused>(error) ? kRefusedMark : kAbortedMark);
       message.text(error.what());
     }
     stop_worker_alarm();
@@ -307,6 +308,7 @@ void Pool::take_answers(Worker& worker) {
     const uint64_t size = in.number();
     if (worker.received.size() - used - 16 < size) break;
     if (number == kAbortedMark) throw RunAborted(worker.received.substr(used + 16, size));
+    if (number == kRefusedMark) throw RunRefused(worker.received.substr(used + 16, size));
     WorkResult& result = done_[static_cast<uint32_t>(number)];
     const auto crash = crashes_.find(static_cast<uint32_t>(number));
     const bool has_crashed_handler = shared_->handlers[worker.slot].crashes > 0;

@@ -11,6 +11,7 @@
 #include "sim/scenario/request/requested_faults.h"
 #include "sim/scenario/request/requested_mutants.h"
 #include "sim/scenario/standard_form.h"
+#include "sim/scenario/story/program_actions.h"
 #include "sim/scenario/swarm/default_swarm.h"
 #include "sim/scenario/swarm/pinned_settings.h"
 #include "sim/scenario/swarm/sampled_overrides.h"
@@ -105,6 +106,14 @@ void enable_host_setting(Value& tree, const Registry& registry, const char* key,
   }
 }
 
+void complete_story(Value& tree, const Registry& registry) {
+  const Value* name = tree.find("protocol");
+  const Protocol* protocol = name != nullptr ? registry.find(name->text) : nullptr;
+  if (protocol == nullptr || !protocol->complete_story || tree.find("events") == nullptr) return;
+  // A scenario that `ordain test` has saved is complete, even if its user has added entries.
+  if (tree.find("nodes") == nullptr || has_request(tree, *protocol)) protocol->complete_story(tree);
+}
+
 // The probes that a file must reach are its own protocol's, not those of one given with --set.
 void drop_foreign_reach(Value& tree) {
   const Value* protocol = tree.find("protocol");
@@ -163,6 +172,7 @@ Scenario resolve_request(Value tree, const std::string& source, const Registry& 
         !rules_of_tree(tree).has(quirk::swarms_improve_links))
       limit_swarm_links(tree, pointer_steps(setting.pointer).back());
   }
+  complete_story(tree, registry);
   if (warnings != nullptr) *warnings = ambiguity_warnings(tree, request.settings, ambiguities);
   enable_host_setting(tree, registry, "crash_points", mentions_crash_point);
   enable_host_setting(tree, registry, "stalls", mentions_thread_fault);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/scenario/faults/byzantine_text.h"
+#include "sim/scenario/story/program_actions.h"
 #include "sim/scenario/swarm/default_swarm.h"
 
 namespace ordain {
@@ -131,6 +132,7 @@ void refuse_faults_of_programs(const Value& tree, const FaultSelection& selectio
   for (const SelectedFault& fault : selection.all()) {
     const Protocol* protocol = name != nullptr ? registry.find(name->text) : nullptr;
     if (fault.row->action.empty() || protocol == nullptr || !protocol->runs_programs) continue;
+    if (has_request(tree, *protocol)) return;  // no test has written such a story
     throw InputError(selection.flag() + " " + fault.word,
                      Problem{"", "a program's scenario has the faults of its test", "",
                              "pass this option to `ordain test`"});

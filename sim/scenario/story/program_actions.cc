@@ -1,5 +1,7 @@
 #include "sim/scenario/story/program_actions.h"
 
+#include <algorithm>
+
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/scenario/story/story_reader.h"
@@ -115,6 +117,13 @@ ActionList driver_actions(const Value* driver) {
   const Value* declared = driver != nullptr ? driver->find("actions") : nullptr;
   Reading reported_elsewhere;
   return declared != nullptr ? read_driver_actions({*declared}, reported_elsewhere) : ActionList{};
+}
+
+bool has_request(const Value& tree, const Protocol& protocol) {
+  const Value* events = tree.find("events");
+  const ActionList actions = all_actions(protocol);
+  const auto is_request = [&](const Value& entry) { return action_in(entry, actions) != nullptr; };
+  return events != nullptr && std::any_of(events->items.begin(), events->items.end(), is_request);
 }
 
 ActionList listed_actions(const Protocol& protocol) {

@@ -20,6 +20,9 @@ ActionList driver_actions(const Value* driver);
 // which the plan's workload decides the meaning of a name that several workloads have.
 ActionList actions_of(const Protocol& protocol, const ClusterPlan& plan);
 
+// Returns whether the scenario's "events" has one of the protocol's actions.
+bool has_request(const Value& tree, const Protocol& protocol);
+
 // Returns all_actions() for a manual. Each of a program's workloads has its own entries, whose
 // descriptions name it.
 ActionList listed_actions(const Protocol& protocol);

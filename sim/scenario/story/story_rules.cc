@@ -28,7 +28,7 @@ class StoryRuleReader {
       warn_of_hidden_name(at);
       FaultRule rule = read_rule(at, i);
       rule.id = story_rule(i);
-      rule.trigger.needs_arming = entry.follows && i > 0;
+      rule.trigger.needs_arming = entry.follows && (i > 0 || story_.awaits_clients);
       if (story_.may_grow() && at.value.find("at") != nullptr) note_timed(at, rule);
       if (entry.kind == Kind::intervention) add_intervention(at, i);
       if (entry.has_pattern()) entry.window = window_of(i, rule.trigger);
@@ -269,6 +269,8 @@ void read_story_rules(const At& events, const FaultContext& context, const Regis
   ClusterPlan plan = scenario.groups.back().plan;
   if (!plan.story) read_story_entries({events}, plan, reading);
   StorySpec story = *plan.story;
+  story.awaits_clients = scenario.nodes.is_cluster_file() && plan.story_clients > 0 &&
+                         !story.entries.empty() && story.entries.front().follows;
   std::vector<NamedNode> nodes;
   if (reading.clean() &&
       std::any_of(events.value.items.begin(), events.value.items.end(), needs_built_nodes)) {

@@ -7,6 +7,7 @@
 #include "sim/scenario/faults/common_tolerance.h"
 #include "sim/scenario/faults/fault_key.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/story/story.h"
 
 namespace ordain::default_swarm {
 namespace {
@@ -92,7 +93,8 @@ ExactSwarm::ExactSwarm(const At& only, const Scenario& scenario, const Registry&
       delay_(longest_usual_delay(scenario.network.all.delay)) {
   // Without a story, sampled sizes and workloads may leave a run few messages.
   constexpr uint32_t kOfStory = 1000, kOtherwise = 16;
-  if (scenario.nodes.subject() == TestSubject::protocol)
+  const bool has_requests = scenario.story && scenario.story->awaits_clients;  // of real servers
+  if (scenario.nodes.subject() == TestSubject::protocol || has_requests)
     sends_ = count_sending_steps(scenario, registry, scenario.story ? kOfStory : kOtherwise);
 }
 

@@ -322,6 +322,8 @@ SendingSteps count_sending_steps(const Scenario& scenario, const Registry& regis
       for (uint64_t left = kMostSteps; left > 0 && steps.to_servers < most && run.step(); --left) {
         note_progress();
         count_sends(run.world(), most, steps);
+        if (spec.story && spec.story->awaits_clients && run.world().story()->entries[0].begun == 0)
+          steps = {};  // no fault begins before the story
         if (spec.story && run.world().story()->unfinished == 0) break;
       }
       std::memcpy(result.data(), &steps, result.size());

@@ -181,7 +181,13 @@ void make_unusable(Registry& registry, const Protocol& protocol, const Problem& 
     throw InputError("", problem);
   };
   // The loader would otherwise report each node's name as unknown.
-  if (protocol.name == kClusterProtocol) refusing.check_config = refusing.prepare;
+  if (protocol.name == kClusterProtocol) {
+    refusing.check_config = refusing.prepare;
+    refusing.complete_story = [](const Value& /*story*/) {
+      throw InputError(
+          "", Problem{"", "a story never names its cluster file", "", "add --cluster FILE"});
+    };
+  }
   registry.replace(std::move(refusing));
 }
 

@@ -88,7 +88,7 @@ ServeTarget serve_target(const Registry& registry, const std::string& word, cons
     return {bundled, "#/lesson?file=lessons/" + lesson + ".md"};
   }
   if (const Protocol* protocol = registry.find(protocol_called(registry, word));
-      protocol != nullptr && !all_actions(*protocol).empty()) {
+      protocol != nullptr && !protocol->clients_are_programs && !all_actions(*protocol).empty()) {
     const Scenario playground =
         read_scenario(default_playground(protocol->name, registry), word, registry);
     return {keep_piped_scenario(playground), "#/play?system=" + protocol->name, "", true};

@@ -238,6 +238,10 @@ bool run_server_passes(Search& search, const OtherFailure& other_failure,
                  duration_of(search.best().at_pointer("/config/aim_from")).value_or(first_fault));
   keep_one_fault(search);
   drop_faults(search);
+  if (search.best().find("events") != nullptr) {
+    search.begin_pass("drop entries", 1);
+    drop_entries(search);
+  }
   const bool minimal = !search.cut_short();
   search.begin_pass("earlier", 1);
   start_faults_at(search, first_fault);
