@@ -45,6 +45,10 @@ add_executable(ordain_published_bugs EXCLUDE_FROM_ALL ${sources})
 target_link_libraries(ordain_published_bugs PRIVATE library_support)
 set_target_properties(ordain_published_bugs PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 
+add_executable(ordain_bank EXCLUDE_FROM_ALL bank/main.cc)
+target_link_libraries(ordain_bank PRIVATE library_support)
+set_target_properties(ordain_bank PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
+
 add_executable(ordain_two_phase EXCLUDE_FROM_ALL spin/two_phase.cc)
 target_link_libraries(ordain_two_phase PRIVATE bench_support sim_explore)
 set_target_properties(ordain_two_phase PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
