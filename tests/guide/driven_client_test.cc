@@ -347,9 +347,9 @@ TEST(DrivenClient, NamesAMissingResult) {
       Subject(persistent(Workload::transactions), kCalm, "omits_results").verdict());
 }
 
-TEST(DrivenClient, NamesAnActionThatItCannotCarryOut) {
+TEST(DrivenClient, NamesAnActionThatItCannotExecute) {
   EXPECT_PRED_FORMAT2(
-      testing::IsSubstring, "perform() cannot carry out the action swap",
+      testing::IsSubstring, "perform() cannot execute the action swap",
       Subject(with_swap_action(registers()), R"("events": [{"swap": 1}])").verdict());
 }
 
@@ -370,7 +370,7 @@ TEST(DrivenClient, NamesMistakesOfTheRegistration) {
   registry.add(std::move(protocol));
   const std::vector<std::string> mistakes = registry.find("store")->registration.all_mistakes();
   ASSERT_EQ(mistakes.size(), 2U);
-  EXPECT_PRED_FORMAT2(testing::IsSubstring, "perform() carries out the action swap", mistakes[0]);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "perform() executes the action swap", mistakes[0]);
   EXPECT_EQ(mistakes[1], "the Config of Foreign is not the protocol's");
 }
 

@@ -84,7 +84,7 @@ void imply_statuses(Protocol& protocol) {
         action->statuses != driven->statuses && action->statuses != std::vector<std::string>{"ok"};
     if (has_others || action->returns == ActionReturns::named) {
       protocol.registration.mistakes.insert(
-          "perform() carries out the action " + action->name +
+          "perform() executes the action " + action->name +
           R"(, which therefore has the statuses "ok" and "failed", and no named results)");
     }
     action = driven;
@@ -123,8 +123,8 @@ void Driven::finish(uint64_t lane, const Outcome& outcome, kv::DriverCtx& ctx) {
 }
 
 void Driven::refuse_action(const ActionCall& call, std::string_view wanted) {
-  throw AssertionError("perform() cannot carry out the action " + call.name + ": " +
-                       (wanted.empty() ? "give the client a draw() for operations of your own"
+  throw AssertionError("perform() cannot execute the action " + call.name + ": " +
+                       (wanted.empty() ? "give the client a draw() for custom operations"
                                        : "its `read` must return the type " + std::string(wanted)) +
                        ", or give the action another performer");
 }

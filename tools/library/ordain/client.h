@@ -16,12 +16,12 @@
 // `reads` and `cas`, or `transaction_keys`. A story that stops waiting ends the procedure, and the
 // operation is then indeterminate.
 //
-// OPERATIONS OF YOUR OWN
+// CUSTOM OPERATIONS
 //
 //   static Add draw(Draw& draw);   // any described type; it may also take a const Config&
 //   static Procedure<Outcome> perform(Flow<Client>& flow, const Add& add);
 //
-// perform() may take the Operation last, for its `client`, `number` and `to`. It also carries out
+// perform() may take the Operation last, for its `client`, `number` and `to`. It also executes
 // each action (protocol.h) whose `read` returns an Add. The action's status is "ok" or "failed",
 // and with `.returns = ActionReturns::values`, Outcome::ok(7) meets "expect": 7.
 //
@@ -31,7 +31,7 @@
 //   strict_serializable   replaces either, and Protocol::eventually_consistent removes it.
 //   operations_complete   After healing, the operations in flight end, and each client's new ones
 //                         succeed. The driver replaces one that has failed or is indeterminate. A
-//                         cas or an operation of your own may also be refused.
+//                         cas or a custom operation may also be refused.
 #pragma once
 
 // IWYU pragma: begin_exports
@@ -55,7 +55,7 @@ enum class Workload : uint8_t {
 };
 
 struct Operation {
-  Function function = Function::none;  // get, put, cas or txn; `call` for one of your own
+  Function function = Function::none;  // get, put, cas or txn; `call` for a custom one
   uint64_t key = 0;
   int64_t value = 0;      // that a put writes, or that a cas compares with
   int64_t new_value = 0;  // that a cas writes
