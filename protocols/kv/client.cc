@@ -6,7 +6,14 @@ namespace ordain::kv {
 namespace {
 
 NodeId next_to(NodeId server, const ClientConfig& config) {
-  return NodeId((server.value + 1) % config.servers);
+  if (config.targets.empty()) return NodeId((server.value + 1) % config.servers);
+  const auto next = std::upper_bound(config.targets.begin(), config.targets.end(), server);
+  return next != config.targets.end() ? *next : config.targets.front();
+}
+
+NodeId first_server_of(NodeId client, const ClientConfig& config) {
+  if (config.targets.empty()) return NodeId(client.value % config.servers);
+  return config.targets[client.value % config.targets.size()];
 }
 
 bool servers_are_groups(const Ctx& ctx) {
@@ -43,7 +50,7 @@ void Client::encode(Encoder& out) const {
 }
 
 void Client::on_start(Ctx& ctx) {
-  server = NodeId(self.value % ctx.config().servers);
+  server = first_server_of(self, ctx.config());
   Link link(*this, ctx);
   start(link);
 }
@@ -134,7 +141,7 @@ void Client::issue(uint64_t lane, Ctx& ctx) {
   Lane& asking = lanes[lane];
   if (asking.addressee.valid()) server = asking.addressee;
   if (asking.action == Function::none && !config.sticky && !checks_liveness())
-    server = NodeId(self.value % config.servers);
+    server = first_server_of(self, config);
   asking.server = server;
   ++asking.attempts;
   asking.command.floor = floor();

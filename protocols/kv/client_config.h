@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <vector>
 
 #include "sim/base/ratio.h"
 #include "sim/base/time.h"
@@ -16,6 +17,7 @@ enum class Service : uint8_t { registers, locks, queues, accounts };
 struct ClientConfig {
   // From the scenario's cluster; clients are the nodes servers .. servers + clients - 1.
   uint32_t servers = 0;
+  std::vector<NodeId> targets{};  // the servers that take requests, in order; empty: all
   uint32_t clients = 0;
   uint64_t operations = 0;  // of all clients together
   Service service = Service::registers;

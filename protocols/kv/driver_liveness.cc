@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "protocols/kv/driver.h"
+#include "sim/base/strings.h"
 
 namespace ordain::kv {
 namespace {
@@ -11,6 +12,8 @@ namespace {
 std::vector<NodeId> servers_to_check(DriverCtx& ctx) {
   constexpr size_t kMostChecked = 7;
   std::vector<NodeId> servers = ctx.healthy_servers();
+  if (const std::vector<NodeId>& targets = ctx.config().targets; !targets.empty())
+    std::erase_if(servers, [&](NodeId server) { return !is_listed(server, targets); });
   while (servers.size() > kMostChecked) {
     servers[ctx.pick(ClientPick::part, servers.size())] = servers.back();
     servers.pop_back();

@@ -254,6 +254,10 @@ ClientConfig client_config(const ClusterPlan& plan) {
   if (plan.workload == "queue") config.service = Service::queues;
   if (plan.workload == "bank") config.service = Service::accounts;
   config.servers = plan.servers;
+  for (const ServerKind& kind : plan.kinds) {
+    if (kind.handles != nullptr && kind.handles(Payload::make(Request{})))
+      config.targets.insert(config.targets.end(), kind.nodes.begin(), kind.nodes.end());
+  }
   config.clients = plan.clients;
   config.operations = plan.operations;
   config.story_clients = plan.story_clients;

@@ -31,6 +31,7 @@ inline constexpr Duration kHandlerTime = seconds(5);
 // For handlers whose work grows with the data, as far as their protocol's own limits allow.
 inline constexpr Duration kDataHandlerTime = seconds(600);
 
+class Payload;
 struct DeclaredNumbers;
 struct StoryWords;
 
@@ -44,6 +45,7 @@ struct ServerKind {
   const std::string_view* type = nullptr;  // a kNodeType
   std::optional<uint32_t> count{};         // none: it gets the rest of the scenario's "nodes"
   std::vector<NodeId> nodes{};             // in the group's numbers; a Protocol has none
+  bool (*handles)(const Payload& message) = nullptr;  // of a named kind
 };
 
 // Returns the nodes of the kind with this type. Throws std::invalid_argument if there is none.

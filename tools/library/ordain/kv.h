@@ -23,6 +23,8 @@
 // tries it records the operation as indeterminate. A server may therefore ignore any request, and
 // must expect the same command several times, at several servers and arbitrarily late.
 //
+// With several kinds of server, they send to those that list Request in their Messages.
+//
 // The same clients carry out the actions put, get and cas of a scenario's "events".
 //
 // PROPERTIES

@@ -212,7 +212,10 @@ void add_servers(Protocol& protocol, const std::string& name,
                  std::optional<uint32_t> count = std::nullopt) {
   using Config = typename Server::Config;
   if (!protocol.config) protocol.config = Table<Config>(protocol.name).share();
-  detail::add_kind(protocol, {name, &kNodeType<Server>, count},
+  const auto handles = [](const Payload& message) {
+    return detail::is_one_of(message, static_cast<typename Server::Messages*>(nullptr));
+  };
+  detail::add_kind(protocol, {name, &kNodeType<Server>, count, {}, handles},
                    dynamic_cast<const Table<Config>*>(protocol.config.get()) != nullptr,
                    [](const ClusterPlan& plan, uint32_t size, auto& to) {
                      add_nodes<Server>(plan.config_as<Config>(), size, to);
