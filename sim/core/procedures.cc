@@ -10,7 +10,7 @@ using detail::Journal;
 using detail::Leg;
 using detail::ProcedureHost;
 using detail::ProcedureTimer;
-using Status = Journal::Status;
+using Stage = Journal::Stage;
 
 uint8_t timer_of(ProcedureTimer timer, const ProcedureHost& host) {
   return static_cast<uint8_t>(host.first_timer + static_cast<uint8_t>(timer));
@@ -43,7 +43,7 @@ std::string words_of(const detail::StepName& step) {
 void write_journal(const Journal& journal, JsonWriter& out) {
   out.begin_object();
   out.field("name", journal.type->name);
-  if (journal.status == Status::waiting) {
+  if (journal.stage == Stage::waiting) {
     out.field("waits_in", words_of(journal.steps.back().name));
     std::vector<NodeId> silent;
     for (const Leg& leg : last_legs(journal)) {
@@ -82,13 +82,13 @@ uint64_t Procedures::add(const detail::ProcedureType& type, Payload arguments, N
                          "node's own member named `procedures`");
   }
   has_work_ = true;
-  journals_.push_back({&type, ++numbers_, Status::ready, asker, std::move(arguments)});
+  journals_.push_back({&type, ++numbers_, Stage::ready, asker, std::move(arguments)});
   return numbers_;
 }
 
 bool Procedures::has(const detail::ProcedureType& type) const {
   return std::any_of(journals_.begin(), journals_.end(), [&](const Journal& journal) {
-    return journal.type == &type && journal.status != Status::stopped;
+    return journal.type == &type && journal.stage != Stage::stopped;
   });
 }
 
@@ -100,7 +100,7 @@ Journal* Procedures::find(uint64_t number) {
 
 void Procedures::stop(uint64_t number) {
   if (Journal* journal = find(number)) {
-    journal->status = Status::stopped;
+    journal->stage = Stage::stopped;
     has_work_ = true;
   }
 }
@@ -122,7 +122,7 @@ void Procedures::handle(const detail::ProcedureType& type, const Payload& messag
 void Procedures::take_reply(const Payload& reply, NodeId from, const ProcedureHost& host) {
   const uint64_t call = reply.call() & ~detail::kReplyBit;
   for (Journal& journal : journals_) {
-    SIM_ASSERT(journal.status == Status::waiting);
+    SIM_ASSERT(journal.stage == Stage::waiting);
     for (Leg& leg : last_legs(journal)) {
       if (leg.is_answered || leg.to != from || leg.message.call() != call) continue;
       leg = {from, true, reply};
@@ -158,7 +158,7 @@ void Procedures::end_wait(Journal& journal, const ProcedureHost& host) {
   });
   step.legs = static_cast<uint32_t>(last - first);
   journal.legs.erase(last, journal.legs.end());
-  journal.status = Status::ready;
+  journal.stage = Stage::ready;
   has_work_ = true;
 }
 
@@ -172,9 +172,9 @@ void Procedures::advance_all(const ProcedureHost& host) {
     if (std::exchange(has_work_, false)) index = 0;
     if (index == journals_.size()) return;
     Journal& journal = journals_[index];
-    if (journal.status == Status::waiting) {
+    if (journal.stage == Stage::waiting) {
       ++index;
-    } else if (journal.status == Status::ready) {
+    } else if (journal.stage == Stage::ready) {
       repeat(index, host);
     } else {
       cancel_timers_of_wait(journal, host);
@@ -196,7 +196,7 @@ void Procedures::repeat(size_t index, const ProcedureHost& host) {
   detail::Pass pass(*this, journal, host);
   const bool has_returned = type.repeat(pass, host.node, host.config);
   if (Journal* place = find(journal.number)) {
-    if (has_returned || place->status == Status::stopped) journal.status = Status::stopped;
+    if (has_returned || place->stage == Stage::stopped) journal.stage = Stage::stopped;
     *place = std::move(journal);
   }
 }
@@ -243,7 +243,7 @@ void Pass::refuse_missing_await() {
 }
 
 const Journal::Step* Pass::take(const StepName& name) {
-  if (journal_.status == Status::waiting) refuse_missing_await();
+  if (journal_.stage == Stage::waiting) refuse_missing_await();
   if (steps_ == journal_.steps.size()) {
     journal_.steps.push_back({name, {}});
     ++steps_;
@@ -293,7 +293,7 @@ const Journal::Step* Pass::await_replies(size_t needed, const Duration* timeout,
     journal_.legs.resize(legs_ -= std::exchange(step.legs, 0));
     return &step;
   }
-  journal_.status = Status::waiting;
+  journal_.stage = Stage::waiting;
   journal_.missing = static_cast<uint32_t>(needed);
   journal_.has_deadline = timeout != nullptr;
   if (timeout != nullptr) set_timer(ProcedureTimer::timeout, *timeout);
@@ -302,7 +302,7 @@ const Journal::Step* Pass::await_replies(size_t needed, const Duration* timeout,
 }
 
 void Pass::sleep(Duration length) {
-  journal_.status = Status::waiting;
+  journal_.stage = Stage::waiting;
   journal_.has_deadline = true;
   set_timer(ProcedureTimer::sleep, length);
 }
@@ -315,7 +315,7 @@ void Pass::finish(bool has_returned, const std::exception_ptr& error) {
   is_unwinding_ = true;
   if (!problem_.empty()) throw AssertionError(problem_);
   if (error) std::rethrow_exception(error);
-  const bool waits = journal_.status == Status::waiting;
+  const bool waits = journal_.stage == Stage::waiting;
   if (has_returned && waits) refuse_missing_await();
   if (!has_returned && !waits) fail("awaits something that is neither a step nor a procedure");
   if (steps_ < journal_.steps.size()) {

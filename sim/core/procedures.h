@@ -18,13 +18,13 @@
 namespace ordain {
 
 template <class N>
-class Flow;  // flow.h
+class Flow;  // <ordain/procedure.h>
 
 namespace detail {
 
 class Pass;
 template <auto kFunction>
-struct Started;  // flow.h, as is the next
+struct Started;  // likewise, as is the next
 template <class N, class M>
 struct Handling;
 
@@ -92,11 +92,11 @@ struct Journal {
     uint32_t legs = 0;  // of a wait: how many of `legs` are its own
     bool has_timed_out = false;
   };
-  enum class Status : uint8_t { ready, waiting, stopped };
+  enum class Stage : uint8_t { ready, waiting, stopped };
 
   const ProcedureType* type = nullptr;
   uint64_t number = 0;  // the key of its timers
-  Status status = Status::ready;
+  Stage stage = Stage::ready;
   NodeId asker;  // of a handler, whose message is in `arguments`
   Payload arguments;
   std::vector<Step, BlockAllocator<Step>> steps{};

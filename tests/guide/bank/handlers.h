@@ -52,6 +52,15 @@ BOOST_DESCRIBE_STRUCT(Decide, (), (txn, commits))
 BOOST_DESCRIBE_STRUCT(Release, (), (txn))
 BOOST_DESCRIBE_STRUCT(Done, (), (txn, phase))
 
+struct Round {
+  Txn txn;
+  Phase phase = Phase::locking;
+  bool commits = true;
+  Transaction parts{}, results{};
+  NodeBits replied{};
+};
+BOOST_DESCRIBE_STRUCT(Round, (), (txn, phase, commits, parts, results, replied))
+
 struct LockServer {
   using Ctx = Context<LockServer>;
   using Config = bank::Config;
@@ -78,15 +87,6 @@ struct LockServer {
     ctx.send(from, Done{release.txn, Phase::releasing});
   }
 };
-
-struct Round {
-  Txn txn;
-  Phase phase = Phase::locking;
-  bool commits = true;
-  Transaction parts{}, results{};
-  NodeBits replied{};
-};
-BOOST_DESCRIBE_STRUCT(Round, (), (txn, phase, commits, parts, results, replied))
 
 struct Shard {
   using Ctx = Context<Shard>;

@@ -28,15 +28,15 @@
 //
 // Await each of these at once. A procedure has one wait at a time.
 //
-//   ask(node, request, patience)               The Reply.
-//   quorum(nodes, request, patience, needed)   A std::map<NodeId, Reply> of the first `needed`
+//   ask(node, request, policy)               The Reply.
+//   quorum(nodes, request, policy, needed)   A std::map<NodeId, Reply> of the first `needed`
 //                                              replies, by default of a majority of `nodes`.
-//   all(nodes, request, patience)              A std::vector<Reply>, in the order of the nodes
-//   all(pairs, patience)                       or of a container's pairs of a node and a request.
+//   all(nodes, request, policy)              A std::vector<Reply>, in the order of the nodes
+//   all(pairs, policy)                       or of a container's pairs of a node and a request.
 //   sleep(duration)
 //   inner(flow, ...)                           The result of another procedure.
 //
-// The patience Retry{every} repeats the unanswered requests for ever. Timeout{after} sends them
+// The policy Retry{every} repeats the unanswered requests for ever. Timeout{after} sends them
 // once, and Timeout{after, every} repeats them. With a Timeout, the result is a std::optional.
 // The timers are named procedure-retry, procedure-timeout and procedure-sleep.
 //
@@ -67,5 +67,5 @@
 // IWYU pragma: begin_exports
 #include <ordain/node.h>
 
-#include "sim/core/flow.h"
+#include "tools/library/procedure_steps.h"
 // IWYU pragma: end_exports

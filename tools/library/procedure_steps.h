@@ -112,12 +112,12 @@ uint64_t hash_of_all(const T&... values) {
   return hash_bytes(out.data(), out.size());
 }
 
-template <class Patience>
-concept IsPatience = std::is_same_v<Patience, Retry> || std::is_same_v<Patience, Timeout>;
+template <class Policy>
+concept IsPolicy = std::is_same_v<Policy, Retry> || std::is_same_v<Policy, Timeout>;
 
 // What a wait for replies gives: with a timeout, possibly nothing.
-template <class Patience, class T>
-using Awaited = std::conditional_t<std::is_same_v<Patience, Timeout>, std::optional<T>, T>;
+template <class Policy, class T>
+using Awaited = std::conditional_t<std::is_same_v<Policy, Timeout>, std::optional<T>, T>;
 
 #if defined(__clang__) || __GNUC__ > 12
 inline constexpr bool kCopiesAwaitedAggregates = false;
@@ -125,16 +125,16 @@ inline constexpr bool kCopiesAwaitedAggregates = false;
 inline constexpr bool kCopiesAwaitedAggregates = true;
 #endif
 
-template <class Given, class Patience>
+template <class Given, class Policy>
 constexpr bool check_request() {
   using M = std::remove_cvref_t<Given>;
   static_assert(Request<M>, "a request names its reply, as in `using Reply = Vote;`");
-  static_assert(IsPatience<Patience>, "a wait for replies takes Retry{every} or Timeout{after}");
+  static_assert(IsPolicy<Policy>, "a wait for replies takes Retry{every} or Timeout{after}");
   static_assert(!kCopiesAwaitedAggregates || std::is_lvalue_reference_v<Given> ||
                     std::is_trivially_destructible_v<M>,
                 "GCC 12 destroys the members of this temporary twice: make the request a variable "
                 "before the statement with co_await");
-  return Request<M> && IsPatience<Patience>;
+  return Request<M> && IsPolicy<Policy>;
 }
 
 }  // namespace detail
@@ -167,23 +167,23 @@ class Flow {
   }
 
   // --- waits
-  template <class M, class Patience>
-  auto ask(NodeId to, M&& request, Patience patience) {
-    if constexpr (detail::check_request<M, Patience>()) {
+  template <class M, class Policy>
+  auto ask(NodeId to, M&& request, Policy policy) {
+    if constexpr (detail::check_request<M, Policy>()) {
       using Reply = typename std::remove_cvref_t<M>::Reply;
       return gather<Reply>(
-          ask_each("ask", std::array{to}, std::forward<M>(request), patience, 1), patience,
+          ask_each("ask", std::array{to}, std::forward<M>(request), policy, 1), policy,
           [](Replies replies) { return detail::reply_from<Reply>(replies.front().message); });
     }
   }
-  template <class M, class Patience>
-  auto quorum(const std::vector<NodeId>& nodes, M&& request, Patience patience,
+  template <class M, class Policy>
+  auto quorum(const std::vector<NodeId>& nodes, M&& request, Policy policy,
               std::optional<size_t> needed = {}) {
-    if constexpr (detail::check_request<M, Patience>()) {
+    if constexpr (detail::check_request<M, Policy>()) {
       using Reply = typename std::remove_cvref_t<M>::Reply;
       const size_t count = needed.value_or(nodes.size() / 2 + 1);
       return gather<std::map<NodeId, Reply>>(
-          ask_each("quorum", nodes, std::forward<M>(request), patience, count), patience,
+          ask_each("quorum", nodes, std::forward<M>(request), policy, count), policy,
           [](Replies replies) {
             std::map<NodeId, Reply> out;
             for (const detail::Leg& leg : replies)
@@ -192,26 +192,26 @@ class Flow {
           });
     }
   }
-  template <class M, class Patience>
-  auto all(const std::vector<NodeId>& nodes, M&& request, Patience patience) {
-    if constexpr (detail::check_request<M, Patience>()) {
+  template <class M, class Policy>
+  auto all(const std::vector<NodeId>& nodes, M&& request, Policy policy) {
+    if constexpr (detail::check_request<M, Policy>()) {
       using Reply = typename std::remove_cvref_t<M>::Reply;
       return gather<std::vector<Reply>>(
-          ask_each("all", nodes, std::forward<M>(request), patience, nodes.size()), patience,
+          ask_each("all", nodes, std::forward<M>(request), policy, nodes.size()), policy,
           in_order<Reply>);
     }
   }
-  template <class Pairs, class Patience>
-  auto all(const Pairs& requests, Patience patience) {
+  template <class Pairs, class Policy>
+  auto all(const Pairs& requests, Policy policy) {
     using M = typename Pairs::value_type::second_type;
-    if constexpr (detail::check_request<M&, Patience>()) {
+    if constexpr (detail::check_request<M&, Policy>()) {
       const Step* step = pass_.take({"all", type_name<M>(), detail::hash_of_all(requests)});
       if (step == nullptr) {
         for (const auto& [to, request] : requests)
           pass_.ask(to, pass_.new_call(Payload::make(request)));
-        step = await(requests.size(), patience);
+        step = await(requests.size(), policy);
       }
-      return gather<std::vector<typename M::Reply>>(step, patience, in_order<typename M::Reply>);
+      return gather<std::vector<typename M::Reply>>(step, policy, in_order<typename M::Reply>);
     }
   }
   detail::Wait<std::monostate> sleep(Duration length) {
@@ -315,15 +315,15 @@ class Flow {
   }
 
   // Returns the step's record, or null if it waits.
-  template <class Nodes, class M, class Patience>
-  const Step* ask_each(std::string_view verb, const Nodes& nodes, M&& request, Patience patience,
+  template <class Nodes, class M, class Policy>
+  const Step* ask_each(std::string_view verb, const Nodes& nodes, M&& request, Policy policy,
                        size_t needed) {
     const detail::StepName name{verb, type_name<std::remove_cvref_t<M>>(),
                                 detail::hash_of_all(nodes, request, needed)};
     if (const Step* step = pass_.take(name)) return step;
     const Payload call = pass_.new_call(Payload::make(std::as_const(request)));
     for (const NodeId to : nodes) pass_.ask(to, call);
-    return await(needed, patience);
+    return await(needed, policy);
   }
   const Step* await(size_t needed, Retry retry) {
     return pass_.await_replies(needed, nullptr, &retry.every);
@@ -333,11 +333,11 @@ class Flow {
     return pass_.await_replies(needed, &timeout.after, retry);
   }
 
-  template <class T, class Patience, class Convert>
-  auto gather(const Step* step, Patience /*patience*/, const Convert& convert) const {
-    detail::Wait<detail::Awaited<Patience, T>> wait;
+  template <class T, class Policy, class Convert>
+  auto gather(const Step* step, Policy /*policy*/, const Convert& convert) const {
+    detail::Wait<detail::Awaited<Policy, T>> wait;
     if (step == nullptr) return wait;
-    if constexpr (std::is_same_v<Patience, Timeout>) {
+    if constexpr (std::is_same_v<Policy, Timeout>) {
       if (step->has_timed_out) {
         wait.result.emplace();
         return wait;
@@ -365,7 +365,7 @@ namespace detail {
 template <auto kFunction>
 constexpr std::string_view function_name() {
   std::string_view text = __PRETTY_FUNCTION__;
-  text.remove_prefix(text.find("kFunction = ") + std::string_view("kFunction = ").size());
+  text.remove_prefix(text.find('=') + 2);
   text = text.substr(0, text.find_first_of(";]"));
   // Template arguments may follow the name, and those of its class may precede it.
   size_t end = text.size();
