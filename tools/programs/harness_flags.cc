@@ -454,28 +454,10 @@ Scenario load_test_scenario(const Registry& registry, const TestFlags& flags,
   return load_test_scenario(registry, older, settings, warn);
 }
 
-void complete_cluster_story(const ClusterDefaults& file, Value& story) {
+Value tree_without_faults(const ClusterDefaults& file) {
   TestFlags flags = flags_of_cluster_file();
   flags.nemesis = {"none"};
-  Value test = cluster_tree(file, flags, ignore_warning);
-  for (const char* key : {"faults_end", "aim_from", "leader_share"})  // they serve a test's faults
-    test.find("config")->erase(key);
-  if (story.find("nodes") == nullptr) story.set("nodes", *test.find("nodes"));
-  if (Value* liveness = story.find("liveness"); liveness != nullptr && liveness->flag)
-    *liveness = *test.find("liveness");
-  // A sampled power loss would hide a missing sync from about half of the story's runs.
-  for (Value& entry : story.find("events")->items) {
-    const auto has = [&](const char* key) { return entry.find(key) != nullptr; };
-    if (has("crash") && !has("loss_seed") && !has("crash_point"))
-      entry.set("loss_seed", whole_number(1));
-  }
-  for (const char* key : {"config", "network"}) {
-    const Value& usual = *test.find(key);
-    Value& own = story.find(key) != nullptr ? *story.find(key) : story.set(key, Value::object());
-    for (size_t i = 0; i < usual.keys.size() && own.is(Value::Kind::object); ++i) {
-      if (own.find(usual.keys[i].name) == nullptr) own.set(usual.keys[i].name, usual.items[i]);
-    }
-  }
+  return cluster_tree(file, flags, ignore_warning);
 }
 
 Scenario load_cluster_scenario(const Registry& registry, const ClusterDefaults& file,

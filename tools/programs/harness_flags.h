@@ -67,8 +67,7 @@ Scenario load_cluster_scenario(const Registry& registry, const ClusterDefaults& 
                                const TestFlags& flags, const std::vector<std::string>& settings,
                                const Warn& warn = ignore_warning);
 
-// Gives a story the size, the network and the settings of its cluster file, unless it has its own.
-// Its power losses drop everything that is not synced.
-void complete_cluster_story(const ClusterDefaults& file, Value& story);
+// Returns the scenario of the file's test with `--faults none`.
+Value tree_without_faults(const ClusterDefaults& file);
 
 }  // namespace ordain::programs

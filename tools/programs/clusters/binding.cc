@@ -30,8 +30,8 @@
 #include "tools/programs/clusters/maintenance_reader.h"
 #include "tools/programs/clusters/procfile.h"
 #include "tools/programs/clusters/start_script.h"
+#include "tools/programs/clusters/story_defaults.h"
 #include "tools/programs/clusters/tested_software.h"
-#include "tools/programs/harness_flags.h"
 
 namespace ordain::clusters {
 namespace {
@@ -385,7 +385,7 @@ programs::BoundCluster bind_file(const std::shared_ptr<ClusterFile>& file,
     if (!layout.is_lone_command) observe_job(*file, layout);
   }
   Protocol protocol = cluster::protocol(std::move(layout));
-  protocol.complete_story = std::bind_front(programs::complete_cluster_story, file->defaults);
+  protocol.complete_story = std::bind_front(complete_cluster_story, file->defaults);
   protocol.start_script = std::bind_front(start_script, *file, command_of_node);
   return {std::move(protocol), file->defaults};
 }
