@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/error.h"
+#include "sim/base/strings.h"
 #include "sim/check/declared_model.h"
 #include "sim/check/model/model.h"
 #include "sim/check/named_call.h"
@@ -64,6 +65,11 @@ bool is_decided_by_final_reads(const std::string& model) {
   return check::is_polled_model(model) || model == "total-queue" || model == "set-full";
 }
 
+bool observes(const OpRecord& record) {
+  return record.op.phase == OpPhase::ok &&
+         !is_listed(call_of(record).f, {"write", "add", "enqueue"});
+}
+
 // Enough operations must have succeeded, whatever checks them.
 Judged judge_successes(const check::verdict::Recording& recording, const HistoryCheck& plan,
                        Report& report) {
@@ -114,9 +120,10 @@ Judged judge_history(const std::vector<OpRecord>& history, const HistoryCheck& h
           ruling.reason += '\n' + advice;
         }
       }
-      const bool lacks_final_reads = ruling.kind == check::verdict::Ruling::Kind::undecided &&
-                                     is_decided_by_final_reads(how.model);
-      if (needs_results || !(ruling.lacks_results || lacks_final_reads))
+      const bool lacks_reads =
+          ruling.kind == check::verdict::Ruling::Kind::undecided &&
+          (is_decided_by_final_reads(how.model) || std::ranges::none_of(history, observes));
+      if (needs_results || !(ruling.lacks_results || lacks_reads))
         recording.report(ruling, kConsistent, report);
       return Judged::by_model;
     }

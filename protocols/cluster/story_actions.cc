@@ -71,7 +71,7 @@ ActionList story_actions() {
 }
 
 bool is_scripted(const ClusterPlan& plan) {
-  return plan.story_clients > 0 || (plan.story && plan.clients == 0 && plan.story->has_checks());
+  return plan.story && plan.story->has_checks() && plan.clients == plan.story_clients;
 }
 
 std::vector<Problem> check_story(const ClusterPlan& plan, bool has_job) {

@@ -20,7 +20,8 @@ struct StoryRequest {
 
 ActionList story_actions();
 
-// Returns whether a story alone decides which operations the run has before healing.
+// Returns whether a story alone chooses the operations before healing, and says what they must
+// show.
 bool is_scripted(const ClusterPlan& plan);
 
 // Returns why the clients of a cluster file cannot carry out the plan's story.

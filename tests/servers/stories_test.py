@@ -81,6 +81,17 @@ class Stories(unittest.TestCase):
         self.story(0, [{"pause": "db1"}, {**PUT, "timeout": "2s", "expect": "no response"},
                        {"resume": "db1"}, {**PUT, "expect": "ok"}, GET])
 
+    def test_an_expected_write_needs_no_read(self) -> None:
+        self.story(0, [{**PUT, "expect": "ok"}])
+        self.story(4, [PUT])
+
+    def test_without_an_expectation_the_history_decides(self) -> None:
+        events = [PUT, {"crash": "all", "for": "1s"}, {"get": "x"}]
+        self.story(0, events)
+        self.story(1, events, "--var", "sync=never")
+        self.edit_cluster(check={"command": ["false"]})
+        self.story(4, events)
+
     def test_concurrent_requests_get_their_own_clients(self) -> None:
         report = self.story(0, [{**PUT, "wait": False}, {"put": {"x": 2}}, {"wait": "1s"},
                                 {"get": "x", "expect": {"any": [1, 2]}}])
