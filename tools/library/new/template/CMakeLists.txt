@@ -30,6 +30,8 @@ target_link_libraries(my_protocol_lib PUBLIC ordain::ordain)
 target_compile_options(my_protocol_lib PRIVATE -Wall -Wextra)
 # Every build keeps assert(), whose failure violates no_crash, and has line numbers for a debugger.
 target_compile_options(my_protocol_lib PUBLIC -UNDEBUG $<$<CONFIG:Release,MinSizeRel>:-g1>)
+# Reading an empty std::optional, such as the result of a wait that has timed out, then fails too.
+target_compile_definitions(my_protocol_lib PUBLIC _GLIBCXX_ASSERTIONS)
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)  # these warnings have false positives in std::string
   target_compile_options(my_protocol_lib PRIVATE
     -Wno-array-bounds -Wno-restrict -Wno-stringop-overflow -Wno-stringop-overread)
