@@ -183,10 +183,26 @@ constexpr uint8_t own_picks() {
   return 0;
 }
 
+template <class... M>
+bool is_one_of([[maybe_unused]] const Payload& message, std::variant<M...>* /*types*/) {
+  return (message.is<M>() || ...);
+}
+
+template <class Messages>
+bool has_sent(NodeId to, const Ctx& ctx) {
+  const CtxSource& source = ctx.source();
+  const std::vector<Effect>& effects = source.effects->effects;
+  return std::any_of(effects.begin(), effects.end(), [&](const Effect& effect) {
+    return effect.kind == EffectKind::send &&
+           effect.to == (*source.groups)[source.group].outside(to) &&
+           is_one_of(effect.payload, static_cast<Messages*>(nullptr));
+  });
+}
+
 template <class M, class N>
 void start_handler(N& node, const Payload& message, NodeId from) {
   static_assert(
-      requires(Flow<N> & flow) { N::on(message.as<M>(), from, flow); },
+      requires(flows::Flow<N> & flow) { N::on(message.as<M>(), from, flow); },
       "a procedure is a static or free function, because it is repeated: it reaches its node "
       "through flow.call()");
   constexpr bool kHasMember = RunsProcedures<N>;
@@ -202,12 +218,17 @@ bool deliver_as(N& node, const Payload& message, NodeId from, Context<N>& ctx) {
     if constexpr (!Request<M>) {
       node.on(message.as<M>(), from, ctx);
     } else if constexpr (std::is_void_v<decltype(node.on(message.as<M>(), from, ctx))>) {
-      if (message.call() != 0) refuse_request(message, type_name<N>(), true);
+      if (message.call() != 0)
+        refuse_request(message, kNodeType<N>,
+                       "'s handler returns nothing: return the reply from it");
       node.on(message.as<M>(), from, ctx);
     } else {
-      send_reply(message, from, reply_payload<M>(node.on(message.as<M>(), from, ctx)), ctx);
+      Payload reply = reply_payload<M>(node.on(message.as<M>(), from, ctx));
+      if (!reply && message.call() != 0 && has_sent<typename RepliesOf<M>::Type>(from, ctx))
+        refuse_request(message, kNodeType<N>, "'s handler sends it with send(): return it instead");
+      send_reply(message, from, std::move(reply), ctx);
     }
-  } else if constexpr (requires(Flow<N> & flow) { node.on(message.as<M>(), from, flow); }) {
+  } else if constexpr (requires(flows::Flow<N> & flow) { node.on(message.as<M>(), from, flow); }) {
     start_handler<M>(node, message, from);
   } else {
     static_assert(
@@ -221,11 +242,6 @@ template <class N, class... M>
 bool dispatch(N& node, const Payload& message, [[maybe_unused]] NodeId from, Context<N>& ctx,
               std::variant<M...>*) {
   return (deliver_as<M>(node, message, from, ctx) || ...);
-}
-
-template <class... M>
-bool is_one_of([[maybe_unused]] const Payload& message, std::variant<M...>* /*types*/) {
-  return (message.is<M>() || ...);
 }
 
 // A type with message_name() has no one name under which its writes are counted.
@@ -336,7 +352,7 @@ class TypedNodes final : public NodeTable {
         return true;
     }
     if (message.call() != 0 && (message.call() & detail::kReplyBit) == 0)
-      detail::refuse_request(message, kind(), false);
+      detail::refuse_request(message, kind(), " does not list it in its Messages");
     return false;
   }
   void timer(uint32_t slot, uint8_t timer, uint64_t key, const CtxSource& window) override {
@@ -452,13 +468,8 @@ class TypedNodes final : public NodeTable {
   static constexpr bool kRunsProcedures = detail::RunsProcedures<N>;
 
   detail::ProcedureHost host(uint32_t slot, Ctx& ctx) {
-    return {ctx,
-            &nodes_[slot],
-            config_.get(),
-            &detail::kNodeTag<N>,
-            type_name<N>(),
-            detail::own_timers<N>(),
-            detail::own_picks<N>()};
+    return {ctx,           &nodes_[slot],           config_.get(),
+            &kNodeType<N>, detail::own_timers<N>(), detail::own_picks<N>()};
   }
   void end_step([[maybe_unused]] uint32_t slot, Ctx& ctx) {
     if constexpr (kRunsProcedures) nodes_[slot].procedures.advance(host(slot, ctx));

@@ -2,6 +2,9 @@
 
 #include <algorithm>
 #include <exception>
+#include <map>
+
+#include "sim/core/node_undecided.h"
 
 namespace ordain {
 namespace {
@@ -11,6 +14,15 @@ using detail::Leg;
 using detail::ProcedureHost;
 using detail::ProcedureTimer;
 using Stage = Journal::Stage;
+
+// Each fills the largest block of the payloads' pool, so a short procedure allocates nothing.
+constexpr size_t kPooledBytes = size_t{detail::kBlockClasses} * detail::kBlockClassBytes;
+constexpr size_t kFewSteps = kPooledBytes / sizeof(Journal::Step);
+constexpr size_t kFewLegs = kPooledBytes / sizeof(Leg);
+
+// A procedure of this length has been repeated for millions of steps, and is nearly always a loop
+// that never ends.
+constexpr size_t kMostSteps = 5000;
 
 uint8_t timer_of(ProcedureTimer timer, const ProcedureHost& host) {
   return static_cast<uint8_t>(host.first_timer + static_cast<uint8_t>(timer));
@@ -34,6 +46,14 @@ void cancel_timers_of_wait(Journal& journal, const ProcedureHost& host) {
   journal.retry = {};
   journal.has_deadline = false;
   journal.missing = 0;
+}
+
+// A repetition nearly always has the same literals, so their addresses decide.
+bool is_same(const detail::StepName& a, const detail::StepName& b) {
+  const auto is_equal = [](std::string_view x, std::string_view y) {
+    return x.size() == y.size() && (x.data() == y.data() || x == y);
+  };
+  return a.arguments == b.arguments && is_equal(a.verb, b.verb) && is_equal(a.object, b.object);
 }
 
 std::string words_of(const detail::StepName& step) {
@@ -60,17 +80,20 @@ void write_journal(const Journal& journal, JsonWriter& out) {
 
 }  // namespace
 
+uint64_t detail::next_namesake(const std::string_view* node, std::string_view name) {
+  static std::map<std::pair<std::string_view, std::string_view>, uint64_t> counts;
+  return counts[{*node, name}]++;
+}
+
 void detail::send_reply(const Payload& request, NodeId asker, Payload reply, Ctx& ctx) {
   if (!reply) return;
   if (request.call() != 0) reply.set_call(request.call() | kReplyBit);
   ctx.send_payload(asker, std::move(reply));
 }
 
-void detail::refuse_request(const Payload& request, std::string_view node, bool is_listed) {
+void detail::refuse_request(const Payload& request, std::string_view node, const char* problem) {
   throw AssertionError("a procedure awaits the reply to " + std::string(request.name()) + ", but " +
-                       std::string(node) +
-                       (is_listed ? "'s handler returns nothing: return the reply from it"
-                                  : " does not list it in its Messages"));
+                       std::string(node) + problem);
 }
 
 void Procedures::boot(uint32_t incarnation) { life_ = uint64_t{incarnation} + 1; }
@@ -165,7 +188,7 @@ void Procedures::end_wait(Journal& journal, const ProcedureHost& host) {
 void Procedures::advance_all(const ProcedureHost& host) {
   for (size_t index = 0;;) {
     if (life_ == 0) {
-      throw AssertionError("a handler of " + std::string(host.name) +
+      throw AssertionError("a handler of " + std::string(*host.type) +
                            " has overwritten `procedures`: end them with stop() instead");
     }
     // A procedure can stop an earlier one.
@@ -187,9 +210,9 @@ void Procedures::advance_all(const ProcedureHost& host) {
 void Procedures::repeat(size_t index, const ProcedureHost& host) {
   Journal journal = std::move(journals_[index]);
   const detail::ProcedureType& type = *journal.type;
-  if (type.node_tag != host.node_tag) {
+  if (type.node != host.type) {
     throw AssertionError("the procedure " + std::string(type.name) + " takes a Flow<" +
-                         std::string(type.node) + ">, but a " + std::string(host.name) +
+                         std::string(*type.node) + ">, but a " + std::string(*host.type) +
                          " has started it");
   }
   journals_[index].asker = kNoNode;  // it has no arguments now
@@ -207,6 +230,7 @@ void Procedures::encode(Encoder& out) const {
   out.word(journals_.size());
   for (const Journal& journal : journals_) {
     out.bytes(journal.type->name);
+    out.word(*journal.type->namesake);
     out.word(journal.number);
     out.node(journal.asker);
     journal.arguments.encode(out);
@@ -242,15 +266,32 @@ void Pass::refuse_missing_await() {
        "): await each wait and each inner procedure at once, and use all() or start() for several");
 }
 
+void Pass::refuse_caught_exception() {
+  if (!is_in_step_) return;
+  fail("catches an exception from step " + std::to_string(steps_) + " (" +
+       words_of(journal_.steps.back().name) +
+       "), which a repetition would not throw: let the step return its error");
+}
+
 const Journal::Step* Pass::take(const StepName& name) {
+  if (is_unwinding_) fail("needs the result of " + words_of(name) + " in a destructor");
+  refuse_caught_exception();
   if (journal_.stage == Stage::waiting) refuse_missing_await();
   if (steps_ == journal_.steps.size()) {
+    if (steps_ == kMostSteps) {
+      const std::string own(journal_.type->name);
+      throw NodeUndecided("the procedure " + own + " has reached the limit of " +
+                          std::to_string(kMostSteps) + " steps: replace its loop with flow.start<" +
+                          own + ">() at the end of each round");
+    }
+    if (steps_ == 0) journal_.steps.reserve(kFewSteps);
     journal_.steps.push_back({name, {}});
     ++steps_;
+    is_in_step_ = true;
     return nullptr;
   }
   const Journal::Step& step = journal_.steps[steps_++];
-  if (step.name != name) {
+  if (!is_same(step.name, name)) {
     const std::string before = words_of(step.name);
     const std::string now = words_of(name);
     fail("differs when it is repeated: step " + std::to_string(steps_) + " was " + before +
@@ -262,6 +303,7 @@ const Journal::Step* Pass::take(const StepName& name) {
 }
 
 const Payload& Pass::record(Payload result) {
+  is_in_step_ = false;
   return journal_.steps.back().result = std::move(result);
 }
 
@@ -271,6 +313,7 @@ Payload Pass::new_call(Payload request) {
 }
 
 void Pass::ask(NodeId to, const Payload& call) {
+  if (journal_.legs.empty()) journal_.legs.reserve(kFewLegs);
   journal_.legs.push_back({to, false, call});
   ++journal_.steps.back().legs;
   ++legs_;
@@ -279,6 +322,7 @@ void Pass::ask(NodeId to, const Payload& call) {
 
 const Journal::Step* Pass::await_replies(size_t needed, const Duration* timeout,
                                          const Duration* retry) {
+  is_in_step_ = false;
   Journal::Step& step = journal_.steps.back();
   const auto refuse = [&](const std::string& problem) {
     fail(problem + " in step " + std::to_string(steps_) + " (" + words_of(step.name) + ")");
@@ -302,6 +346,7 @@ const Journal::Step* Pass::await_replies(size_t needed, const Duration* timeout,
 }
 
 void Pass::sleep(Duration length) {
+  is_in_step_ = false;
   journal_.stage = Stage::waiting;
   journal_.has_deadline = true;
   set_timer(ProcedureTimer::sleep, length);
@@ -315,6 +360,7 @@ void Pass::finish(bool has_returned, const std::exception_ptr& error) {
   is_unwinding_ = true;
   if (!problem_.empty()) throw AssertionError(problem_);
   if (error) std::rethrow_exception(error);
+  refuse_caught_exception();
   const bool waits = journal_.stage == Stage::waiting;
   if (has_returned && waits) refuse_missing_await();
   if (!has_returned && !waits) fail("awaits something that is neither a step nor a procedure");

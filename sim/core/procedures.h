@@ -17,16 +17,20 @@
 
 namespace ordain {
 
-template <class N>
-class Flow;  // <ordain/procedure.h>
-
 namespace detail {
 
-class Pass;
+// <ordain/procedure.h> defines these. Only that header names Flow, which could clash with a
+// program's own name.
+namespace flows {
+template <class N>
+class Flow;
+}
 template <auto kFunction>
-struct Started;  // likewise, as is the next
+struct Started;
 template <class N, class M>
 struct Handling;
+
+class Pass;
 
 // These follow a node's own timers and picks. No enumerator can have such a name.
 inline constexpr std::string_view kProcedurePrefix = "procedure-";
@@ -37,8 +41,8 @@ inline constexpr std::string_view kProcedurePick = "procedure-pick";
 
 struct ProcedureType {
   std::string_view name;
-  std::string_view node;  // the name of the N in its Flow<N>
-  const void* node_tag;
+  const uint64_t* namesake;      // from next_namesake()
+  const std::string_view* node;  // the kNodeType of the node that runs it
   // Calls the function once, and returns whether it has returned.
   bool (*repeat)(Pass& pass, void* node, const void* config);
 };
@@ -55,16 +59,16 @@ constexpr bool check_procedure() {
   return kIsProcedure;
 }
 
-template <class N>
-inline constexpr char kNodeTag = 0;
+// Numbers a node's procedures of one name from 0, before the program begins. Those of a template
+// share a name, and must not share a hash; their full names differ between compilers.
+uint64_t next_namesake(const std::string_view* node, std::string_view name);
 
 // A node during one of its handlers.
 struct ProcedureHost {
   Ctx& ctx;
   void* node;
   const void* config;
-  const void* node_tag;
-  std::string_view name;  // of its type
+  const std::string_view* type;  // its kNodeType
   uint8_t first_timer;
   uint8_t pick;
 };
@@ -75,7 +79,6 @@ struct StepName {
   std::string_view verb;
   std::string_view object;  // the name of a type, or empty
   uint64_t arguments;       // their hash
-  friend bool operator==(const StepName&, const StepName&) = default;
 };
 
 // One request of a wait.
@@ -110,7 +113,8 @@ struct Journal {
 // Sends what the handler of `request` has returned, unless that is empty.
 void send_reply(const Payload& request, NodeId asker, Payload reply, Ctx& ctx);
 // Throws an error about a request that its receiver cannot answer.
-[[noreturn]] void refuse_request(const Payload& request, std::string_view node, bool is_listed);
+[[noreturn]] void refuse_request(const Payload& request, std::string_view node,
+                                 const char* problem);
 
 }  // namespace detail
 
@@ -203,12 +207,14 @@ class Pass {
  private:
   [[noreturn]] void fail(const std::string& problem);
   [[noreturn]] void refuse_missing_await();
+  void refuse_caught_exception();
   void set_timer(ProcedureTimer timer, Duration after) const;
 
   Journal& journal_;
   const ProcedureHost& host_;
-  size_t steps_ = 0;  // taken so far
-  size_t legs_ = 0;   // of those steps
+  size_t steps_ = 0;         // taken so far
+  size_t legs_ = 0;          // of those steps
+  bool is_in_step_ = false;  // a new step has begun, and has not ended
   bool is_unwinding_ = false;
   std::string problem_;  // kept, because the procedure may catch the exception
 };

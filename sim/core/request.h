@@ -16,7 +16,8 @@ inline constexpr int kIncarnationShift = 40;
 
 template <class M>
 concept Request = requires {
-  typename M::Reply;
+  requires DescribedStruct<typename M::Reply> || EncodesItself<typename M::Reply> ||
+      IsVariant<typename M::Reply>::value;
 };
 
 template <class M>

@@ -60,6 +60,21 @@ TEST_P(Bank, HasEachMutantFoundByFuzzingAndByModelChecking) {
   }
 }
 
+TEST(BankStory, FailsIfTheClientIgnoresTheServerThatItNames) {
+  Registry registry;
+  bank::with_procedures::register_protocol(registry);
+  const auto run = [&](const std::string& server) {
+    return api::run(registry, api::load_text(registry, R"({"protocol": "procedures", "nodes": 2,
+        "events": [{"put": {"x": 1}}, {"get": "x", "expect": 1, "to": ")" +
+                                                           server + "\"}]}"));
+  };
+  EXPECT_EQ(run("shard").status, api::Status::passed);
+  const api::RunOutcome outcome = run("locks");
+  ASSERT_NE(outcome.violation(), nullptr);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "is for n2, but perform() has sent it nothing",
+                      outcome.violation()->reason);
+}
+
 INSTANTIATE_TEST_SUITE_P(Styles, Bank, testing::Values("handlers", "procedures"),
                          [](const auto& style) { return style.param; });
 

@@ -29,6 +29,7 @@ struct Relay {  // its handler is a procedure, which asks n3 to count
 };
 struct Silent {
   using Reply = Number;
+  bool sends = false;  // its handler sends the reply, and does not return it
 };
 struct Void {
   using Reply = Number;
@@ -36,7 +37,9 @@ struct Void {
 struct Unlisted {
   using Reply = Number;
 };
-struct Note {};
+struct Note {
+  enum class Reply : uint8_t { none };  // this makes it no request
+};
 struct Seen {
   uint64_t value = 0;
 };
@@ -44,7 +47,7 @@ BOOST_DESCRIBE_STRUCT(Number, (), (value))
 BOOST_DESCRIBE_STRUCT(Count, (), ())
 BOOST_DESCRIBE_STRUCT(Add, (), (value))
 BOOST_DESCRIBE_STRUCT(Relay, (), ())
-BOOST_DESCRIBE_STRUCT(Silent, (), ())
+BOOST_DESCRIBE_STRUCT(Silent, (), (sends))
 BOOST_DESCRIBE_STRUCT(Void, (), ())
 BOOST_DESCRIBE_STRUCT(Unlisted, (), ())
 BOOST_DESCRIBE_STRUCT(Note, (), ())
@@ -90,7 +93,8 @@ struct Peer {
   static Procedure<Number> on(const Relay& /*request*/, NodeId /*from*/, PeerFlow& flow) {
     co_return co_await flow.ask(kN3, Count{}, kRetry);
   }
-  static std::optional<Number> on(const Silent& /*request*/, NodeId /*from*/, Ctx& /*ctx*/) {
+  static std::optional<Number> on(const Silent& request, NodeId from, Ctx& ctx) {
+    if (request.sends) ctx.send(from, Number{});
     return std::nullopt;
   }
   static void on(const Void& /*request*/, NodeId /*from*/, Ctx& /*ctx*/) {}
@@ -277,6 +281,42 @@ TEST(Procedure, EndsWhenItIsStopped) {
   EXPECT_EQ(results(script), Results{});
 }
 
+template <bool kCommits>
+Procedure<> decide(PeerFlow& flow) {
+  co_await flow.sleep(seconds(1));
+  flow.call(&Peer::note, kCommits);
+}
+
+TEST(Procedure, TwoWithOneNameAreDifferentStates) {
+  const auto hash = [](const Script& script) { return hash_of(script.state<Peer>("n1")); };
+  const uint64_t commits = hash(script_of<decide<true>>());
+  EXPECT_EQ(hash(script_of<decide<true>>()), commits);
+  EXPECT_NE(hash(script_of<decide<false>>()), commits);
+}
+
+Procedure<> loops(PeerFlow& flow) {
+  for (;;) {
+    for (int i = 0; i < 100; ++i) flow.pick(2);
+    co_await flow.sleep(milliseconds(1));
+  }
+}
+Procedure<> starts_again(PeerFlow& flow) {
+  for (int i = 0; i < 100; ++i) flow.pick(2);
+  co_await flow.sleep(milliseconds(50));
+  flow.start<starts_again>();
+}
+
+TEST(Procedure, AnEndlessLoopIsUndecidedUnlessItStartsItselfAgain) {
+  Registry registry;
+  register_peers(registry);
+  const Scenario scenario =
+      api::load_text(registry, R"({"protocol": "peers", "nodes": 1, "duration": "5s"})");
+  begin_n1 = [](Peer& peer) { peer.procedures.start<loops>(); };
+  EXPECT_EQ(api::run(registry, scenario).result.verdict, Verdict::undecided);
+  begin_n1 = [](Peer& peer) { peer.procedures.start<starts_again>(); };
+  EXPECT_EQ(api::run(registry, scenario).result.verdict, Verdict::pass);
+}
+
 struct Guard {
   PeerFlow& flow;
   ~Guard() { flow.call(&Peer::note, 7U); }
@@ -320,6 +360,13 @@ Procedure<> hides_the_error(PeerFlow& flow) {
   }
   co_await flow.sleep(seconds(1));
 }
+Procedure<> catches(PeerFlow& flow) {
+  try {
+    flow.call([](Peer& /*peer*/) { throw std::runtime_error("refused"); });
+  } catch (const std::runtime_error&) {
+    co_return;
+  }
+}
 Procedure<> lacks_await(PeerFlow& flow) {
   static_cast<void>(flow.sleep(seconds(1)));
   co_return;
@@ -334,6 +381,7 @@ Procedure<> needs_too_many(PeerFlow& flow) {
 }
 Procedure<> retries_at_once(PeerFlow& flow) { co_await flow.ask(kN2, Count{}, Retry{}); }
 Procedure<> asks_void(PeerFlow& flow) { co_await flow.ask(kN2, Void{}, kRetry); }
+Procedure<> asks_sender(PeerFlow& flow) { co_await flow.ask(kN2, Silent{true}, kRetry); }
 Procedure<> asks_unlisted(PeerFlow& flow) { co_await flow.ask(kN2, Unlisted{}, kRetry); }
 Procedure<> overwrites(PeerFlow& flow) {
   flow.call([](Peer& peer) { peer.procedures = {}; });
@@ -373,12 +421,14 @@ TEST(Procedure, ADifferentRepetitionIsAnErrorThatNamesTheStep) {
 }
 
 TEST(Procedure, AMistakeIsAnErrorThatNamesIt) {
+  expect_error<catches>("catches an exception from step 1 (call)");
   expect_error<lacks_await>("without co_await after step 1 (sleep)");
   expect_error<lacks_inner_await>("without co_await after step 1 (ask Count)");
   expect_error<awaits_a_stranger>("neither a step nor a procedure");
   expect_error<needs_too_many>("needs 4 replies from 3 nodes");
   expect_error<retries_at_once>("no time between its retries");
   expect_error<asks_void>("reply to Void, but Peer's handler returns nothing");
+  expect_error<asks_sender>("Peer's handler sends it with send()");
   expect_error<asks_unlisted>("reply to Unlisted, but Peer does not list it");
   expect_error<overwrites>("has overwritten `procedures`");
   expect_error<throws>("its own error");

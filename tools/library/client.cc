@@ -5,6 +5,7 @@
 #include "protocols/kv/linearizable.h"
 #include "protocols/kv/operations_complete.h"
 #include "sim/base/strings.h"
+#include "sim/check/by_node.h"
 #include "sim/check/verdict/check_judgement.h"
 
 namespace ordain {
@@ -120,6 +121,12 @@ void Driven::finish(uint64_t lane, const Outcome& outcome, kv::DriverCtx& ctx) {
   const kv::Result result =
       outcome.phase == OpPhase::ok ? success_of(ended.command, outcome) : outcome.result;
   driver_.complete(lane, outcome.phase, result, kNoNode, ctx);
+}
+
+void Driven::refuse_other_server(NodeId to) {
+  throw AssertionError(
+      "the story's entry is for " + ordain::name_of(to) +
+      ", but perform() has sent it nothing: use the operation's `to` if it is valid");
 }
 
 void Driven::refuse_action(const ActionCall& call, std::string_view wanted) {

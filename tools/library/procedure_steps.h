@@ -22,6 +22,10 @@ struct Timeout {
 
 namespace detail {
 
+// type_name() parses its text each time that it is called at run time.
+template <class T>
+inline constexpr std::string_view kTypeName = type_name<T>();
+
 template <class T>
 struct Returns {
   std::optional<T> result;
@@ -90,6 +94,12 @@ struct Values;
 template <class... T>
 struct Kept {
   std::tuple<T...> values;
+  static Payload make(T... given) {
+    static_assert(!((std::is_convertible_v<T, std::string_view> && !std::is_class_v<T>) || ...) &&
+                      !(std::is_same_v<T, std::string_view> || ...),
+                  "a procedure keeps its arguments and results: use a std::string, not a view");
+    return Payload::make(Kept{{std::move(given)...}});
+  }
   void encode(Encoder& out) const {
     std::apply([&](const T&... value) { (EncodeField{out}({}, value), ...); }, values);
   }
@@ -128,7 +138,8 @@ inline constexpr bool kCopiesAwaitedAggregates = true;
 template <class Given, class Policy>
 constexpr bool check_request() {
   using M = std::remove_cvref_t<Given>;
-  static_assert(Request<M>, "a request names its reply, as in `using Reply = Vote;`");
+  static_assert(Request<M>,
+                "a request names its reply, a described type, as in `using Reply = Vote;`");
   static_assert(IsPolicy<Policy>, "a wait for replies takes Retry{every} or Timeout{after}");
   static_assert(!kCopiesAwaitedAggregates || std::is_lvalue_reference_v<Given> ||
                     std::is_trivially_destructible_v<M>,
@@ -139,8 +150,10 @@ constexpr bool check_request() {
 
 }  // namespace detail
 
+using detail::flows::Flow;
+
 template <class N>
-class Flow {
+class detail::flows::Flow {
  public:
   using Config = typename N::Config;
 
@@ -165,6 +178,9 @@ class Flow {
   Flow<Part> part(Part N::*member) const {
     return {pass_, node_.*member, config_};
   }
+
+  // For the clients' driver: a node to which no step has sent anything since this was set.
+  NodeId unaddressed{};
 
   // --- waits
   template <class M, class Policy>
@@ -205,7 +221,8 @@ class Flow {
   auto all(const Pairs& requests, Policy policy) {
     using M = typename Pairs::value_type::second_type;
     if constexpr (detail::check_request<M&, Policy>()) {
-      const Step* step = pass_.take({"all", type_name<M>(), detail::hash_of_all(requests)});
+      const Step* step = pass_.take({"all", kTypeName<M>, detail::hash_of_all(requests)});
+      for (const auto& request : requests) address(request.first);
       if (step == nullptr) {
         for (const auto& [to, request] : requests)
           pass_.ask(to, pass_.new_call(Payload::make(request)));
@@ -251,22 +268,23 @@ class Flow {
   }
   template <class M>
   void send(NodeId to, const M& message) {
-    once({"send", type_name<M>(), detail::hash_of_all(to, message)},
+    address(to);
+    once({"send", kTypeName<M>, detail::hash_of_all(to, message)},
          [&] { pass_.ctx().send(to, message); });
   }
   template <class Area, class Record>
   void put(Area area, const Record& record) {
-    once({"put", type_name<Record>(), detail::hash_of_all(area, record)},
+    once({"put", kTypeName<Record>, detail::hash_of_all(area, record)},
          [&] { pass_.ctx().put(area, record); });
   }
   template <class Area, class Record>
   void append(Area area, uint64_t index, const Record& record) {
-    once({"append", type_name<Record>(), detail::hash_of_all(area, index, record)},
+    once({"append", kTypeName<Record>, detail::hash_of_all(area, index, record)},
          [&] { pass_.ctx().append(area, index, record); });
   }
   template <class F>
   void fact(const F& fact) {
-    once({"fact", type_name<F>(), detail::hash_of_all(fact)}, [&] { pass_.ctx().fact(fact); });
+    once({"fact", kTypeName<F>, detail::hash_of_all(fact)}, [&] { pass_.ctx().fact(fact); });
   }
   void log(const std::string& line) {
     once({"log", {}, detail::hash_of_all(line)}, [&] { pass_.ctx().log(line); });
@@ -290,11 +308,14 @@ class Flow {
   using Replies = std::span<const detail::Leg>;
 
   Context<N> context() const { return {pass_.ctx(), config_}; }
+  void address(NodeId to) {
+    if (to == unaddressed) unaddressed = kNoNode;
+  }
 
   // It depends on addresses, but is only compared within one process.
   template <class Function>
   static uint64_t identity_of(const Function& function) {
-    const auto type = reinterpret_cast<uintptr_t>(&detail::kNodeTag<Function>);
+    const auto type = reinterpret_cast<uintptr_t>(&kTypeName<Function>);
     if constexpr (std::is_empty_v<Function>) return type;
     return type ^ hash_bytes(reinterpret_cast<const char*>(&function), sizeof function);
   }
@@ -304,12 +325,13 @@ class Flow {
   decltype(auto) once(const detail::StepName& name, const Action& action) {
     using Result = decltype(action());
     if constexpr (std::is_void_v<Result>) {
-      if (!pass_.is_unwinding() && pass_.take(name) == nullptr) action();
+      if (pass_.is_unwinding() || pass_.take(name) != nullptr) return;
+      action();
+      pass_.record({});
     } else {
       using Kept = detail::Kept<Result>;
       const Step* step = pass_.take(name);
-      const Payload& kept =
-          step != nullptr ? step->result : pass_.record(Payload::make(Kept{{action()}}));
+      const Payload& kept = step != nullptr ? step->result : pass_.record(Kept::make(action()));
       return std::get<0>(kept.as<Kept>().values);
     }
   }
@@ -318,8 +340,9 @@ class Flow {
   template <class Nodes, class M, class Policy>
   const Step* ask_each(std::string_view verb, const Nodes& nodes, M&& request, Policy policy,
                        size_t needed) {
-    const detail::StepName name{verb, type_name<std::remove_cvref_t<M>>(),
+    const detail::StepName name{verb, kTypeName<std::remove_cvref_t<M>>,
                                 detail::hash_of_all(nodes, request, needed)};
+    for (const NodeId to : nodes) address(to);
     if (const Step* step = pass_.take(name)) return step;
     const Payload call = pass_.new_call(Payload::make(std::as_const(request)));
     for (const NodeId to : nodes) pass_.ask(to, call);
@@ -391,7 +414,7 @@ struct StartedAs<kFunction, Procedure<T> (*)(Flow<N>&, Parameters...)> {
 
   static Payload keep(std::remove_cvref_t<Parameters>... arguments) {
     if constexpr (sizeof...(Parameters) == 0) return {};
-    return Payload::make(Arguments{{std::move(arguments)...}});
+    return Arguments::make(std::move(arguments)...);
   }
   static bool repeat(Pass& pass, void* node, const void* config) {
     Flow<N> flow(pass, *static_cast<N*>(node), *static_cast<const typename N::Config*>(config));
@@ -406,7 +429,8 @@ struct StartedAs<kFunction, Procedure<T> (*)(Flow<N>&, Parameters...)> {
     }
   }
   static constexpr std::string_view kName = function_name<kFunction>();
-  static constexpr ProcedureType kType{kName, type_name<N>(), &kNodeTag<N>, &repeat};
+  static inline const uint64_t kNamesake = next_namesake(&kNodeType<N>, kName);
+  static constexpr ProcedureType kType{kName, &kNamesake, &kNodeType<N>, &repeat};
 };
 
 template <auto kFunction>
@@ -428,7 +452,8 @@ struct Handling {
     }
     return true;
   }
-  static constexpr ProcedureType kType{type_name<M>(), type_name<N>(), &kNodeTag<N>, &repeat};
+  static inline const uint64_t kNamesake = next_namesake(&kNodeType<N>, kTypeName<M>);
+  static constexpr ProcedureType kType{kTypeName<M>, &kNamesake, &kNodeType<N>, &repeat};
 };
 
 }  // namespace detail

@@ -64,7 +64,7 @@ struct Operation {
   Transaction parts{};
   NodeId client{};
   uint64_t number = 0;  // unique for this client, even after it has restarted
-  NodeId to{};          // the server that a story's entry names, if any
+  NodeId to{};          // the server that a story's entry names, if any; it must get a request
 };
 BOOST_DESCRIBE_STRUCT(Operation, (), (function, key, value, new_value, parts, client, number, to))
 
@@ -129,6 +129,7 @@ class Driven {
 
   Operation operation_of(uint64_t lane) const;
   void finish(uint64_t lane, const Outcome& outcome, kv::DriverCtx& ctx);
+  [[noreturn]] static void refuse_other_server(NodeId to);
   [[noreturn]] static void refuse_action(const ActionCall& call, std::string_view wanted);
   void encode(Encoder& out) const;
   void write_fields(JsonWriter& out) const;
@@ -212,8 +213,10 @@ class DrivenClient : public detail::Driven {
     if (driver_.is_acting()) complete(0, Outcome::indeterminate(), ctx);
   }
 
-  static Procedure<> perform(Flow<DrivenClient>& flow, const Own& argument, uint64_t lane) {
+  static Procedure<> perform(Flow<DrivenClient>& flow, const Own& argument, uint64_t lane,
+                             NodeId to) {
     Flow<Client> own = flow.part(&DrivenClient::client);
+    own.unaddressed = to;
     Outcome outcome;
     if constexpr (detail::Performs<Client, Own>) {
       outcome = co_await Client::perform(own, argument);
@@ -221,6 +224,7 @@ class DrivenClient : public detail::Driven {
       const Operation& operation = flow.call(&DrivenClient::operation_of, lane);
       outcome = co_await Client::perform(own, argument, operation);
     }
+    if (own.unaddressed.valid() && outcome.phase == OpPhase::ok) refuse_other_server(to);
     flow.call(&DrivenClient::complete, lane, outcome);
   }
 
@@ -250,8 +254,8 @@ class DrivenClient : public detail::Driven {
     }
     void perform(uint64_t lane) override {
       release(lane);
-      node_.running_[lane] =
-          node_.procedures.template start<&DrivenClient::perform>(node_.argument_of(lane), lane);
+      node_.running_[lane] = node_.procedures.template start<&DrivenClient::perform>(
+          node_.argument_of(lane), lane, node_.driver_.lanes[lane].addressee);
     }
     void release(uint64_t lane) override {
       node_.procedures.stop(std::exchange(node_.running_[lane], 0));
@@ -309,8 +313,8 @@ struct Started<kFunction> : StartedAs<kFunction> {
     const typename Client::Config* own = static_cast<const typename Node::Config*>(config);
     return StartedAs<kFunction>::repeat(pass, &static_cast<Node*>(node)->client, own);
   }
-  static constexpr ProcedureType kType{StartedAs<kFunction>::kName, type_name<Client>(),
-                                       &kNodeTag<Node>, &repeat};
+  static constexpr ProcedureType kType{StartedAs<kFunction>::kName,
+                                       &StartedAs<kFunction>::kNamesake, &kNodeType<Node>, &repeat};
 };
 
 template <class Client>

@@ -57,8 +57,9 @@
 // described values (state.h). When a wait ends, the procedure runs again from its start, and its
 // earlier steps return their results without any effect. So it must not use globals; a step that
 // differs violates `no_exception`. Write one step in a statement, because compilers evaluate
-// arguments in different orders. The cost grows with the square of the waits, so an endless loop
-// ends its round with flow.start<itself>().
+// arguments in different orders. The cost grows with the square of the waits, and a run is
+// undecided after 5,000 steps of one procedure. An endless loop ends its round with
+// flow.start<itself>().
 //
 // GCC 12 destroys the members of a temporary aggregate twice in a statement with co_await. The
 // waits refuse such a request; do not pass one to an inner procedure either.
