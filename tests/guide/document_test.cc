@@ -20,9 +20,9 @@ TEST(GuideDocument, QuotesWorkingFiles) {
                       test::read_text(root + "tests/guide/empty_pass_test.cc") +
                       test::read_text(root + "tests/guide/kinds_test.cc") +
                       test::read_text(root + "tests/guide/script_test.cc");
-  for (const char* folder : {"tools/library/new/template/src",
-                             "tools/library/new/template/scenarios", "tests/guide/tickets",
-                             "tests/guide/bank"}) {
+  for (const char* folder :
+       {"tools/library/new/template/src", "tools/library/new/template/scenarios",
+        "tests/guide/tickets", "tests/guide/bank"}) {
     for (const auto& entry : std::filesystem::directory_iterator(root + folder)) {
       files += test::read_text(entry.path().string());
     }
