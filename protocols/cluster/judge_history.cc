@@ -120,9 +120,9 @@ Judged judge_history(const std::vector<OpRecord>& history, const HistoryCheck& h
           ruling.reason += '\n' + advice;
         }
       }
-      const bool lacks_reads =
-          ruling.kind == check::verdict::Ruling::Kind::undecided &&
-          (is_decided_by_final_reads(how.model) || std::ranges::none_of(history, observes));
+      const bool lacks_reads = ruling.kind == check::verdict::Ruling::Kind::undecided &&
+                               (is_decided_by_final_reads(how.model) ||
+                                std::none_of(history.begin(), history.end(), observes));
       if (needs_results || !(ruling.lacks_results || lacks_reads))
         recording.report(ruling, kConsistent, report);
       return Judged::by_model;

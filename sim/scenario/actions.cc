@@ -27,6 +27,7 @@ std::vector<At> ActionReader::list(const At& at) {
 std::vector<std::pair<uint64_t, At>> ActionReader::members(const At& at) {
   if (!at.value.is(Value::Kind::object)) expected(at, "an object");
   std::vector<std::pair<uint64_t, At>> out;
+  out.reserve(at.value.keys.size());
   for (size_t i = 0; i < at.value.keys.size(); ++i)
     out.emplace_back(member_key(at, i), detached(at.key(i)));
   return out;

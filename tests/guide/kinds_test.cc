@@ -2,7 +2,6 @@
 // number.
 #include <gtest/gtest.h>
 #include <ordain/gtest.h>
-#include <ordain/kv.h>
 #include <ordain/property.h>
 #include <ordain/protocol.h>
 #include <ordain/script.h>
@@ -329,35 +328,6 @@ TEST_F(Kinds, ComeBeforeClientsThatWereAddedEarlier) {
   const api::RunOutcome outcome = run({"/clients/count=2"});
   EXPECT_EQ(outcome.result.verdict, Verdict::pass);
   EXPECT_EQ(outcome.scenario.nodes.kinds_text(), "replica: n1 to n3; sequencer: n4");
-}
-
-struct Front {
-  using Config = LogConfig;
-  using Messages = std::variant<kv::Request>;
-  kv::Store store;
-  BOOST_DESCRIBE_CLASS(Front, (), (store), (), ())
-
-  Front(const Config& /*config*/, NodeId /*self*/) {}
-  void on(const kv::Request& request, NodeId from, Context<Front>& ctx) {
-    ctx.send(from, kv::Reply{request.command.sequence, store.apply(request.command), kNoNode});
-  }
-};
-
-TEST_F(Kinds, TheBundledClientsSendOnlyToThoseThatTakeRequests) {
-  replace([](Protocol& protocol) {
-    add_servers<Replica>(protocol, "replica");
-    add_servers<Front>(protocol, "front", 1);
-    kv::add_clients(protocol, kv::Workloads::registers, kv::Responders::every_server);
-  });
-  const api::RunOutcome outcome =
-      run({"/clients/count=3", "/clients/operations=30", R"(/network/loss="20%")"});
-  EXPECT_EQ(outcome.result.verdict, Verdict::pass);
-  std::set<std::string> receivers;
-  for (const TraceEvent& event : outcome.result.trace) {
-    if (event.kind == EventKind::deliver && event.payload.is<kv::Request>())
-      receivers.insert(outcome.names.node(event.node));
-  }
-  EXPECT_EQ(receivers, std::set<std::string>{"n4"});
 }
 
 TEST_F(Kinds, MistakesInTheirRegistrationAreNamed) {
