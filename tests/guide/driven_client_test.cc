@@ -95,8 +95,8 @@ struct Store {
 struct Client {
   using Config = StoreConfig;
   static Procedure<Outcome> perform(Flow<Client>& flow, const Operation& operation) {
-    const Timeout patience{.after = seconds(2), .retry_every = milliseconds(100)};
-    const auto reply = co_await flow.ask(NodeId(0), Execute{operation}, patience);
+    const Timeout timeout{.after = seconds(2), .retry_every = milliseconds(100)};
+    const auto reply = co_await flow.ask(NodeId(0), Execute{operation}, timeout);
     if (!reply) co_return Outcome::indeterminate();
     co_return reply->is_refused ? Outcome::refused() : Outcome::ok(reply->value);
   }

@@ -18,7 +18,7 @@ BOOST_DEFINE_ENUM_CLASS(Mutant, ignores_locks, releases_early, commits_on_timeou
 BOOST_DEFINE_ENUM_CLASS(Area, locks, data, log)
 
 struct Config : Planted<Mutant> {};
-constexpr Duration kRetry = milliseconds(100), kPatience = seconds(1);
+constexpr Duration kRetry = milliseconds(100), kTimeout = seconds(1);
 constexpr Duration kLimit = seconds(3);  // of a client; longer than both of a coordinator's waits
 
 struct Txn {

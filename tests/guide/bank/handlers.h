@@ -178,7 +178,7 @@ struct Shard {
   static void enter(Round& round, Phase phase, Ctx& ctx) {
     round.phase = phase;
     round.replied = {};
-    if (phase < Phase::deciding) ctx.set_timer(Timer::timeout, kPatience, key_of(round.txn));
+    if (phase < Phase::deciding) ctx.set_timer(Timer::timeout, kTimeout, key_of(round.txn));
     if (phase == Phase::deciding && ctx.config().broken(Mutant::releases_early))
       ctx.send(ctx.servers<LockServer>().front(), Release{round.txn});
     ask(round, ctx);

@@ -114,10 +114,10 @@ struct Shard {
     co_return fate;
   }
   static Procedure<Fate> vote(Flow<Shard>& flow, Txn txn, const Transaction& parts) {
-    const Timeout patience{kPatience, kRetry};
+    const Timeout timeout{kTimeout, kRetry};
     const NodeId locks = flow.servers<LockServer>().front();
-    if (!co_await flow.ask(locks, Acquire{txn, parts}, patience)) co_return Fate{false, parts};
-    const auto votes = co_await flow.all(flow.servers<Shard>(), Prepare{txn, parts}, patience);
+    if (!co_await flow.ask(locks, Acquire{txn, parts}, timeout)) co_return Fate{false, parts};
+    const auto votes = co_await flow.all(flow.servers<Shard>(), Prepare{txn, parts}, timeout);
     if (!votes) co_return Fate{flow.config().broken(Mutant::commits_on_timeout), parts};
     Fate fate{true, parts};
     for (size_t shard = 0; shard < votes->size(); ++shard) {
