@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/explore/shrink/passes.h"
+#include "sim/explore/shrink/schedules.h"
 #include "sim/explore/steps/smaller_settings.h"
 #include "sim/scenario/prepared_run.h"
 
@@ -41,7 +41,7 @@ std::optional<Value> CoarseStage::next_run() {
   sampling.needs_other_seed = false;
   sampling.budget = kSamplingBudget;
   scenario = cut(scenario, false, [&](Search& part) {
-    run_cluster_passes(part);
+    run_schedule(Schedule::first_cuts, part);
     if (length_of_run(part.trial()) > 2 * kLongRun) smaller_scenario(part, sampling);
   });
   if (confirm(scenario)) return scenario.tree;

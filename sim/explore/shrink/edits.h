@@ -1,4 +1,4 @@
-// Drawn changes of a story, for the passes that look for a smaller one nearby. None is likely to
+// Drawn changes of a story, for the pass that looks for a smaller one nearby. None is likely to
 // keep the violation; several at once, under another seed, now and then do.
 #pragma once
 
@@ -31,16 +31,11 @@ struct Draft {
   const Search& search;
 };
 
-void other_duration(Draft& draft);   // time for another schedule to get there; less before a goal
 void other_servers(Draft& draft);    // another number, up to the original's
 void fewer_overrides(Draft& draft);  // none of them mostly, else half, or one to three
 void fewer_faults(Draft& draft);     // none, half, or all of them
-void one_fault(Draft& draft);        // one that may do what many lost messages did
 void only_the_end(Draft& draft);     // the story begins shortly before one of its faults
 void less_noise(Draft& draft);       // some kinds of it go, or what disks and clocks do wrong
-void wider_delay(Draft& draft);      // a message that is slow may do what one that is lost did
-void calmer_clients(Draft& draft);   // they ask for less, less often, or from a fault's moment on
 void fewer_keys(Draft& draft);       // so that few operations meet
-void plainer_config(Draft& draft);   // a setting goes, or half of a list
 
 }  // namespace ordain::shrinking

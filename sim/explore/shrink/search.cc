@@ -20,7 +20,6 @@ size_t threads_for(const ShrinkOptions& options) {
 // What runs longer than this many times the original is given up.
 constexpr uint64_t kMostGrowth = 4;
 constexpr uint64_t kLeastEvents = 20'000;
-constexpr uint64_t kFollowed = 5;  // that a reader follows one by one
 
 Digest128 digest_of(const Value& tree) {
   const std::string text = write_value_inline(tree);
@@ -33,6 +32,7 @@ Search::Search(Judge judge, Value start, Trial trial, const ShrinkOptions& optio
                uint64_t replays_so_far)
     : judge_(std::move(judge)),
       options_(options),
+      start_(start),
       best_(std::move(start)),
       trial_(std::move(trial)),
       original_(trial_.size),
@@ -42,7 +42,6 @@ Search::Search(Judge judge, Value start, Trial trial, const ShrinkOptions& optio
       pass_replays_(options.replay_limit()),
       pass_end_(end_) {
   was_best_.insert(digest_of(best_));
-  for (const char* kind : {"partition", "pause"}) kinds_.insert(kind);
 }
 
 void Search::begin_pass(std::string name, uint64_t share, uint64_t most) {
@@ -54,11 +53,6 @@ void Search::begin_pass(std::string name, uint64_t share, uint64_t most) {
   if (shares_work_) reserved_work_ = work_left_ - work_left_ / share;
   const Clock::time_point now = Clock::now();
   pass_end_ = now + (end_ - now) / static_cast<int64_t>(share);
-}
-
-void Search::forgo(uint64_t replays) {
-  charge(replays);
-  least_replays_ += replays;
 }
 
 Search Search::with_judge(Judge judge, Trial trial) const {
@@ -146,16 +140,6 @@ bool Search::may_replace(const Trial& trial, uint64_t most_events) const {
          then.nodes <= now.nodes && (allows_longer_ || !is_longer);
 }
 
-bool Search::is_smaller(const Trial& trial) const {
-  const StorySize& now = trial_.size;
-  const StorySize& then = trial.size;
-  const uint64_t few = std::min(original_.operations, kFollowed);
-  return trial.ending == Ending::same && is_familiar(trial) && then.faults <= now.faults &&
-         then.operations <= std::max(now.operations, few) && then.nodes <= original_.nodes &&
-         then.faults + then.operations < now.faults + now.operations &&
-         then.events <= original_.events;
-}
-
 void Search::note(const Trial& trial) {
   work_ += trial.work;
   work_left_ -= std::min(work_left_, trial.work);
@@ -169,10 +153,6 @@ void Search::note(const Trial& trial) {
 std::optional<size_t> Search::first_of(const std::vector<Value>& candidates, uint64_t most_events) {
   return first_that([&](const Trial& trial) { return may_replace(trial, most_events); },
                     candidates);
-}
-
-std::optional<size_t> Search::first_smaller(const std::vector<Value>& candidates) {
-  return first_that([&](const Trial& trial) { return is_smaller(trial); }, candidates);
 }
 
 std::optional<size_t> Search::first_where(const Accepts& accepts,

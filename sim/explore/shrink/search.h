@@ -2,15 +2,15 @@
 //
 // A candidate becomes the best when its run ends in the same violation and nothing has grown: no
 // more struck faults, operations or nodes than the best, no more events and no more noise than the
-// original (how much of that is drawn differs from seed to seed); first_smaller has its own rule.
+// original (how much of that is drawn differs from seed to seed).
 // Candidates of one call are tried side by side, and the first in their order wins, so that the
 // outcome does not depend on the number of jobs; for the same reason what was tried beyond the
 // winner is not counted.
 //
 // Nor does a shrunk story do what the original never did: no candidate is accepted in which clients
 // ask for another kind of operation, or another kind of fault strikes, lest it ends in another bug
-// that looks the same. Here a partition or a pause may stand for lost or late messages; the judge
-// has the last word, and refuses whatever is outside its envelope (envelope.h).
+// that looks the same. The judge has the last word, and refuses whatever is outside its envelope
+// (envelope.h).
 //
 // The budget is shared: a pass gets a part of what is left, and has its turn again.
 #pragma once
@@ -37,8 +37,7 @@ class Search {
   const Value& best() const { return best_; }
   const Trial& trial() const { return trial_; }
   const StorySize& original() const { return original_; }
-  // Whether a shrunk story may have this kind of operation or fault.
-  bool may_have(const std::string& kind) const { return kinds_.count(kind) > 0; }
+  const Value& start() const { return start_; }  // the first best
   // Whether the judge would run this candidate at all. It costs no replay.
   bool allows(const Value& candidate) const { return !judge_.allows || judge_.allows(candidate); }
 
@@ -48,10 +47,6 @@ class Search {
   }
   // The same among those whose runs have no more than so many events.
   std::optional<size_t> first_of(const std::vector<Value>& candidates, uint64_t most_events);
-  // The same among those with fewer faults and operations together and no more faults. For that
-  // they may have faults that strike by a rule in place of lost messages, as many operations as are
-  // few, and the servers that the original had.
-  std::optional<size_t> first_smaller(const std::vector<Value>& candidates);
   // The same among those that pass the test, whatever has grown.
   std::optional<size_t> first_where(const std::function<bool(const Trial&)>& accepts,
                                     const std::vector<Value>& candidates);
@@ -79,8 +74,8 @@ class Search {
   void restrict_pass(Restriction restriction) { restriction_ = std::move(restriction); }
   // Counts replays that were made elsewhere against the budget.
   void charge(uint64_t replays) { replays_ += replays; }
-  // The same, but they do not count towards the minimum of limit_work().
-  void forgo(uint64_t replays);
+  // So many of the replays so far do not count towards the minimum of limit_work().
+  void exempt(uint64_t replays) { least_replays_ += replays; }
   // Returns a search with the same best and budget, but with half of the time, for a judge whose
   // trials differ. `trial` is that judge's.
   Search with_judge(Judge judge, Trial trial) const;
@@ -118,13 +113,13 @@ class Search {
   using Accepts = std::function<bool(const Trial&)>;
   std::optional<size_t> first_that(const Accepts& accepts, const std::vector<Value>& candidates);
   bool may_replace(const Trial& trial, uint64_t most_events) const;
-  bool is_smaller(const Trial& trial) const;
   bool is_familiar(const Trial& trial) const;
   void note(const Trial& trial);
   bool adopt(const Value& candidate, Trial& trial);
 
   Judge judge_;
   const ShrinkOptions& options_;
+  Value start_;
   Value best_;
   Trial trial_;
   StorySize original_;

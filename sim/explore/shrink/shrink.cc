@@ -14,6 +14,7 @@
 #include "sim/explore/shrink/explain.h"
 #include "sim/explore/shrink/milder_faults.h"
 #include "sim/explore/shrink/passes.h"
+#include "sim/explore/shrink/schedules.h"
 #include "sim/explore/shrink/short_wait.h"
 #include "sim/explore/shrink/shrunk_repro.h"
 #include "sim/explore/shrink/step_stage.h"
@@ -26,7 +27,6 @@
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/repro.h"
 #include "sim/scenario/request/stated_bounds.h"
-#include "sim/scenario/story/continuation.h"
 #include "sim/story/story.h"
 
 namespace ordain {
@@ -112,28 +112,6 @@ std::optional<StepStage::Result> remove_steps_of_programs(StepStage& stage,
   return stepped;
 }
 
-// Returns whether no pass can remove anything more.
-bool run_program_passes(const Scenario& failing, const Registry& registry, const Wanted& wanted,
-                        const StepStage& stage, shrinking::Search& search, OriginalLoss& loss) {
-  const Value first = search.best();
-  const auto count_steps = [&](const Value& tree, const shrinking::Trial& trial) {
-    return stage.count_steps(tree, trial);
-  };
-  search.allow_longer_runs();  // a program with fewer faults or stalls gets more done
-  loss.decisive_call = isolate_decisive_fault(search);
-  search.begin_pass("fewer stalls", 1);
-  fewer_stalls(search, other_failures(failing, registry, wanted, search));
-  search.allow_longer_runs(false);
-  list_waiting_faults(failing, registry, wanted, search);
-  run_halving_passes(search);
-  do {
-    list_waiting_faults(failing, registry, wanted, search);
-    if (!run_removing_passes(search)) return false;
-    search.begin_pass("fewer steps", 1);
-  } while (fewer_steps(search, first, count_steps));
-  return !search.cut_short();
-}
-
 // A list of steps that stays long is a local minimum, and another run often ends much lower. The
 // passes over single faults and settings are slow, so they run only if all that fails.
 std::optional<StepStage::Result> shrink_native(CoarseStage coarse, StepStage& stage,
@@ -159,22 +137,17 @@ std::optional<StepStage::Result> shrink_native(CoarseStage coarse, StepStage& st
   }
   if (steps() <= kLongResult) return best;
   const uint64_t before = search.improvements();
-  out.minimal = run_passes(search);
+  out.minimal = run_schedule(Schedule::protocol, search);
   if (search.improvements() > before) shrink_steps_of(search.best());
   return best;
 }
 
 // The search's best becomes the shrunk story. The whole one may offer the steps a shorter way.
-std::optional<StepStage::Result> shrink_story(const Scenario& failing, const Wanted& wanted,
-                                              StepStage& stage, shrinking::Search& search,
-                                              ShrinkOutcome& out) {
+std::optional<StepStage::Result> shrink_story(const Wanted& wanted, StepStage& stage,
+                                              shrinking::Search& search, ShrinkOutcome& out) {
   constexpr uint64_t kShortResult = 12;
   const Value whole = search.best();
-  const auto count_steps = [&](const Value& tree, const shrinking::Trial& trial) {
-    return stage.count_steps(tree, trial);
-  };
-  const bool is_workload = failing.story->is_workload && !has_continuation(failing.tree);
-  out.minimal = is_workload ? run_workload_passes(search, count_steps) : run_story_passes(search);
+  out.minimal = run_schedule(Schedule::story, search);
   if (wanted.of_programs) return remove_steps_of_programs(stage, search);
   if (!stage.applies()) return std::nullopt;
   std::optional<StepStage::Result> best = stage.shrink(search.best(), search);
@@ -267,8 +240,9 @@ void minimise_cluster(const Scenario& failing, const Registry& registry, const W
                       Timing timing, shrinking::Search& search, OriginalLoss loss,
                       ShrinkOutcome& out) {
   const auto run_all_passes = [&](const Wanted& goal, shrinking::Search& part) {
-    out.minimal =
-        run_server_passes(part, other_failures(failing, registry, goal, part), &loss.decisive_call);
+    out.minimal = run_schedule(Schedule::servers, part,
+                               {.other_failure = other_failures(failing, registry, goal, part),
+                                .decisive_call = &loss.decisive_call});
     out.in_budget = !part.cut_short();
     add_counts(part, out);
     soften_best(registry, goal, part, loss, out);
@@ -285,7 +259,8 @@ void minimise_cluster(const Scenario& failing, const Registry& registry, const W
       search.restart(judge, part.best(), full);
       search.take_counts_of(part);
     } else {
-      search.forgo(out.replays - search.replays());
+      search.exempt(out.replays - search.replays());
+      search.charge(out.replays - search.replays());
       out.replays = 0;  // this search now counts them
     }
   }
@@ -311,16 +286,24 @@ void minimise(const Scenario& failing, const Registry& registry, const Wanted& w
   std::optional<StepStage::Result> stepped;
   out.original.steps = stage.count_steps(search.best(), search.trial());
   if (has_programs(failing, registry) && failing.groups.back().plan.story_clients == 0) {
-    out.minimal = run_program_passes(failing, registry, wanted, stage, search, loss);
+    const ProgramAids aids{
+        other_failures(failing, registry, wanted, search), &loss.decisive_call,
+        [&](const Value& tree, const shrinking::Trial& trial) {
+          return stage.count_steps(tree, trial);
+        },
+        [&](shrinking::Search& same) { list_waiting_faults(failing, registry, wanted, same); }};
+    out.minimal = run_schedule(Schedule::programs, search, aids);
     stepped = remove_steps_of_programs(stage, search);
   } else if (failing.story) {
-    stepped = shrink_story(failing, wanted, stage, search, out);
+    stepped = shrink_story(wanted, stage, search, out);
   } else if (is_late_storm(failing, registry, search)) {
-    out.minimal = run_storm_passes(search);
+    out.minimal = run_schedule(Schedule::protocol, search);
   } else {
     stepped = shrink_native({failing, registry, wanted, options, search}, stage, search, out);
   }
   ShrinkOutcome of_entries = out;
+  // The steps did not reproduce the failure, so nobody has tried to remove a single one.
+  if (!stepped && stage.applies() && !wanted.of_programs) out.minimal = false;
   stepped = keep_smaller(std::move(stepped), stage, search, out);
   add_counts(search, out);
   out.steps_replayed = stage.work();

@@ -1,12 +1,11 @@
 // Shrinking: from a failing run to the smallest story with the same violation.
 //
 // The run is first made *explicit* (concretise.h): every fault as it struck, every lost message by
-// its name, a swarm's draws as plain configuration. Then passes (passes.h) take things away and
-// make the rest plainer, as long as the same property is violated with the same fingerprint, in
-// the manner of delta debugging (Zeller and Hildebrandt, 2002); since choices are named, what stays
-// keeps its values, which Hypothesis (MacIver and Donaldson, ECOOP'20) and DEMi (Scott et al.,
-// NSDI'16) have to work for. Last, the few deliveries without which nothing would happen are found
-// and told (explain.h).
+// its name, a swarm's draws as plain configuration. Then passes (schedules.h) take things away,
+// as long as the same property is violated with the same fingerprint, in the manner of delta
+// debugging (Zeller and Hildebrandt, 2002); since choices are named, what stays keeps its values,
+// which Hypothesis (MacIver and Donaldson, ECOOP'20) and DEMi (Scott et al., NSDI'16) have to work
+// for. Last, the few deliveries without which nothing would happen are found and told (explain.h).
 //
 // A protocol's failure first gets coarse cuts (coarse_stage.h). Where it is sound, the run is then
 // shrunk by its steps (step_stage.h), and the other passes run only if it stays long.

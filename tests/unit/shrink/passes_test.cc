@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "sim/explore/shrink/schedules.h"
 #include "tests/unit/shrink/toy.h"
 
 namespace ordain {
@@ -75,13 +76,56 @@ TEST(HalvingPasses, MakeTheLargeCutsInFortyReplays) {
   ShrinkOptions options;
   options.max_replays = 40;
   Search search(toy.judge(), toy.start, toy.trial(toy.start), options);
-  run_halving_passes(search);
+  run_schedule(Schedule::programs, search);
   const Value& best = search.best();
   EXPECT_EQ(best.find("network"), nullptr);
   EXPECT_EQ(faults_of(best).size(), 1U);
   EXPECT_EQ(number_at(best, "/nodes", 0), 3U);
   ASSERT_NE(best.at_pointer("/clients/only"), nullptr);
   EXPECT_EQ(best.at_pointer("/clients/only")->items.size(), 1U);
+}
+
+// One operation fails under some seeds. The budget would not suffice for halving.
+TEST(ThinOperations, FindAShortRunAtALowRateBeforeTheBusyOneIsHalved) {
+  const auto try_out = [](const Value& tree, uint64_t) {
+    const Value* only = tree.at_pointer("/clients/only");
+    Trial out;
+    out.size.operations = only != nullptr ? only->items.size() : 2000;
+    out.work = out.size.operations;
+    out.ending = only == nullptr || seed_of(tree) == 3 ? Ending::same : Ending::none;
+    out.violation.time = Time{time_at(tree, "duration").ns - ms};
+    return out;
+  };
+  const Value start = read_json(
+      R"({"seed": 9, "duration": "20s", "clients": {"count": 3, "operations": 2000}})", "toy");
+  const ShrinkOptions options;
+  Search search({try_out, [](const Value&, const RunOptions&) { return RunResult{}; }}, start,
+                try_out(start, 0), options);
+  search.limit_work(2000, 0);
+  run_schedule(Schedule::programs, search);
+  EXPECT_LE(search.trial().size.operations, 16U);
+  EXPECT_LE(time_at(search.best(), "duration"), seconds(6));
+}
+
+TEST(ThinOperations, KeepEveryClientAndGiveUpAfterTwoBusyRuns) {
+  std::set<uint64_t> clients;
+  const Toy toy(R"({"seed": 9, "duration": "9s", "clients": {"count": 4, "operations": 512}})",
+                [&](const Value& tree) {
+                  const Value* only = tree.at_pointer("/clients/only");
+                  if (only == nullptr) return true;
+                  for (const Value& one : only->items) clients.insert(number_at(one, "", 0) % 4);
+                  return false;
+                });
+  EXPECT_EQ(toy.replays_of(thin_operations), 2U);  // the toy's cost ignores `only`
+  EXPECT_EQ(clients.size(), 4U);
+}
+
+TEST(IsolateOneServer, ReplacesAPartitionWithSides) {
+  const Toy toy(R"({"nodes": 5, "faults": [{"at": "1s",
+                    "partition": {"groups": [["n1", "n2", "n3"], ["n4", "n5"]]}}]})",
+                [](const Value& tree) { return names(tree, "n5"); });
+  EXPECT_EQ(write_value_inline(*faults_of(toy.after(isolate_one_server))[0].find("partition")),
+            R"({"isolate": "n5"})");
 }
 
 TEST(DropOverrides, GivesChoicesBackToTheGenerator) {
@@ -132,22 +176,6 @@ TEST(NameNoise, NamesTheMessagesThatWereHit) {
   name_noise(search);
   EXPECT_EQ(write_value_inline(*search.best().find("overrides")), R"({"n2>c1#7 drop": 1})");
   EXPECT_EQ(search.best().find("network"), nullptr);
-}
-
-TEST(ShorterStory, TakesASeedThatIsMuchQuicker) {
-  Toy toy(R"({"seed": 9, "nodes": 3})", [](const Value&) { return true; });
-  Judge judge = toy.judge();
-  judge.try_out = [&](const Value& tree, uint64_t) {
-    Trial out = toy.trial(tree);
-    out.size.events = 1'000 - 100 * seed_of(tree);  // seed 4 is the first with two thirds or less
-    return out;
-  };
-  Trial trial = toy.trial(toy.start);
-  trial.size.events = 1'000;
-  const ShrinkOptions options;
-  Search search(judge, toy.start, trial, options);
-  shorter_story(search);
-  EXPECT_EQ(seed_of(search.best()), 4u);
 }
 
 TEST(FewerOperations, AsksForAsLittleAsWillDo) {
@@ -215,98 +243,6 @@ TEST(ToDefaults, SwitchesNothingOn) {
   to_defaults(search);
   EXPECT_EQ(write_value_inline(search.best()),
             R"({"config": {"pre_vote": false}, "clients": {"cas": "0%"}})");
-}
-
-TEST(ShorterLists, KeepTheStepsThatMatterAndLeaveRangesAlone) {
-  const Toy toy(R"({"config": {"timeout": ["150ms", "300ms"], "changes": [{"join": "n4"}],
-                    "admin": [{"ask": "add"}, {"ask": "transfer"}, {"ask": "remove"}]}})",
-                [](const Value& tree) { return names(tree, "transfer"); });
-  EXPECT_EQ(write_value_inline(toy.after(shorter_lists)),
-            R"({"config": {"timeout": ["150ms", "300ms"], "admin": [{"ask": "transfer"}]}})");
-}
-
-TEST(PatientClients, WaitWithOneOperationWhereAGoalIsMissed) {
-  Toy toy(R"({"seed": 1, "duration": "1s", "clients": {"count": 2, "operations": 40}})",
-          [](const Value& tree) {
-            return number_at(tree, "/clients/operations", 0) *
-                       number_at(tree, "/clients/attempts", 8) >=
-                   320;
-          });
-  EXPECT_EQ(toy.replays_of(patient_clients), 0u);
-  toy.in_liveness = true;
-  EXPECT_EQ(number_at(toy.after(patient_clients), "/clients/operations", 0), 2u);
-}
-
-TEST(SmallerNumbers, LowersEachAsFarAsItGoes) {
-  const Toy toy(R"({"seed": 3, "config": {"q2": 2, "snapshot": {"every": 20, "chunk": 100}},
-                    "clients": {"count": 4, "keys": 50}})",
-                [](const Value& tree) {
-                  return number_at(tree, "/config/snapshot/every", 0) >= 4 &&
-                         number_at(tree, "/config/q2", 0) >= 2;
-                });
-  const Value tree = toy.after(smaller_numbers);
-  EXPECT_EQ(write_value_inline(tree),
-            R"({"seed": 3, "config": {"q2": 2, "snapshot": {"every": 5, "chunk": 1}}, )"
-            R"("clients": {"count": 4, "keys": 1}})");
-}
-
-TEST(Earlier, ShortensPausesDurationsAndMessageNumbers) {
-  const Toy toy(
-      R"({"faults": [{"at": "4s", "crash": "n1", "for": "2s"}, {"at": "8s", "crash": "n2"}],
-                    "overrides": {"n1>c1#9 drop": 1}})",
-      [](const Value& tree) {
-        const auto at = [&](size_t i) { return duration_of(faults_of(tree)[i].find("at"))->ns; };
-        return at(0) >= seconds(1).ns && at(1) - at(0) >= milliseconds(250).ns;
-      });
-  const Value tree = toy.after(earlier);
-  EXPECT_EQ(faults_of(tree)[0].find("at")->text, "1s");
-  EXPECT_EQ(faults_of(tree)[1].find("at")->text, "1.25s");
-  EXPECT_EQ(faults_of(tree)[0].find("for")->text, "100ms");
-  EXPECT_EQ(tree.find("overrides")->keys[0].name, "n1>c1#1 drop");
-}
-
-// Two messages cannot have one name, and no file can say it.
-TEST(Earlier, TakesNoNameThatIsTaken) {
-  const Toy toy(R"({"overrides": {"n1>n2#1 delay": 1, "n1>n2#9 delay": 2, "n1>n2#8 delay": 3}})",
-                [](const Value& tree) { return tree.find("overrides")->items.size() == 3; });
-  EXPECT_EQ(write_value_inline(*toy.after(earlier).find("overrides")),
-            R"({"n1>n2#1 delay": 1, "n1>n2#2 delay": 2, "n1>n2#3 delay": 3})");
-}
-
-// The same pause before the clients begin, however much sooner the fault that they wait for comes.
-TEST(Earlier, TakesClientsAlongThatBeginAfterAFault) {
-  const Toy toy(R"({"faults": [{"at": "4s", "crash": "n1"}], "clients": {"start": "4.4s"}})",
-                [](const Value& tree) {
-                  const Duration at = *duration_of(faults_of(tree)[0].find("at"));
-                  const Duration start = *duration_of(tree.at_pointer("/clients/start"));
-                  return at >= seconds(1) && start - at >= milliseconds(400);
-                });
-  const Value tree = toy.after(earlier);
-  EXPECT_EQ(faults_of(tree)[0].find("at")->text, "1s");
-  EXPECT_EQ(tree.at_pointer("/clients/start")->text, "1.4s");
-}
-
-TEST(Plainer, PrefersOneNodeForGoodAtARoundTime) {
-  const Toy toy(R"({"seed": 99, "network": {"delay": {"uniform": ["1ms", "9ms"]}},
-                    "faults": [{"at": "1234567us", "crash": ["n1", "n2"], "for": "77ms"},
-                               {"at": "2s", "partition": {"groups": [["n1", "n2"], ["n3"]]}}]})",
-                [](const Value&) { return true; });
-  const Value tree = toy.after(plainer);
-  EXPECT_EQ(write_value_inline(*tree.find("faults")),
-            R"([{"at": "1.2s", "crash": "n1"}, {"at": "2s", "partition": {"isolate": "n3"}}])");
-  EXPECT_EQ(tree.at_pointer("/network/delay")->text, "5ms");
-  EXPECT_EQ(seed_of(tree), 1u);
-}
-
-TEST(Plainer, KeepsValuesThatMatter) {
-  const Toy toy(R"({"seed": 99, "network": {"delay": "3ms"},
-                    "faults": [{"at": "1234567us", "crash": ["n1", "n2"], "for": "77ms"}]})",
-                [](const Value& tree) {
-                  return names(tree, "n2") && names(tree, "77ms") && seed_of(tree) == 99;
-                });
-  const Value tree = toy.after(plainer);
-  EXPECT_EQ(write_value_inline(*tree.find("faults")),
-            R"([{"at": "1.2s", "crash": "n2", "for": "77ms"}])");
 }
 
 }  // namespace

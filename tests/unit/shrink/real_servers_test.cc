@@ -1,7 +1,7 @@
 // The passes for real servers, on a model of clients that make 30 operations per second.
 #include <gtest/gtest.h>
 
-#include "sim/explore/shrink/passes.h"
+#include "sim/explore/shrink/schedules.h"
 #include "tests/unit/shrink/toy.h"
 
 namespace ordain::shrinking {
@@ -24,7 +24,7 @@ uint64_t operations_after_shrinking(Duration (*fails_at)(const Value&)) {
   const ShrinkOptions options;
   Search search({try_out, [](const Value&, const RunOptions&) { return RunResult{}; }}, start,
                 try_out(start, 0), options);
-  run_server_passes(search);
+  run_schedule(Schedule::servers, search);
   return search.trial().size.operations;
 }
 
@@ -80,7 +80,7 @@ TEST(ServerPasses, StartTheClientsShortlyBeforeTheOnlyFault) {
       R"({"duration": "8s", "faults": [{"at": "4.75s", "isolate": "n2", "for": "1s"}]})", "toy");
   const ShrinkOptions options;
   Search search({try_out, nullptr}, start, try_out(start, 0), options);
-  run_server_passes(search);
+  run_schedule(Schedule::servers, search);
   EXPECT_EQ(search.trial().size.operations, 30U);
 }
 
@@ -108,7 +108,7 @@ TEST(ServerPasses, RepeatAFaultUntilItInterruptsTheRecovery) {
   };
   const ShrinkOptions options;
   Search search({try_out, nullptr}, start, try_out(start, 0), options);
-  run_server_passes(search);
+  run_schedule(Schedule::servers, search);
   EXPECT_EQ(search.trial().struck, 3U);
 }
 
@@ -148,9 +148,10 @@ Trial shrunk_race(bool (*races)(const Value& previous, const Value& stall)) {
       original);
   const ShrinkOptions options;
   Search search({try_out, nullptr}, start, try_out(start, 0), options);
-  run_server_passes(search, [](uint64_t nth) {
+  const auto other_failure = [](uint64_t nth) {
     return nth == 3 ? with_faults(Value::object(), {stall_at(5000, "fcntl", 9)}) : Value::object();
-  });
+  };
+  run_schedule(Schedule::servers, search, {.other_failure = other_failure});
   return search.trial();
 }
 

@@ -1,7 +1,7 @@
 // Candidates tried side by side lead to the same end as one after the other.
 #include <gtest/gtest.h>
 
-#include "sim/explore/shrink/passes.h"
+#include "sim/explore/shrink/schedules.h"
 #include "tests/unit/shrink/toy.h"
 
 namespace ordain {
@@ -26,7 +26,7 @@ TEST(ShrinkJobs, TheNumberOfJobsChangesNothing) {
       options.jobs = jobs;
       options.max_replays = most;
       shrinking::Search search(toy.judge(), toy.start, toy.trial(toy.start), options);
-      run_passes(search);
+      run_schedule(shrinking::Schedule::protocol, search);
       const std::string end =
           write_value_inline(search.best()) + " " + std::to_string(search.replays());
       if (first.empty()) first = end;
@@ -49,32 +49,11 @@ TEST(ShrinkJobs, ABudgetOfEventsEndsAtTheSameCandidate) {
       options.jobs = jobs;
       shrinking::Search search(toy.judge(), toy.start, toy.trial(toy.start), options);
       search.share_work(events);
-      EXPECT_FALSE(run_passes(search));
+      EXPECT_FALSE(run_schedule(shrinking::Schedule::protocol, search));
       EXPECT_LE(search.replays(), events / 10);
       ends.insert(write_value_inline(search.best()) + std::to_string(search.replays()));
     }
     EXPECT_EQ(ends.size(), 1u) << events;
-  }
-}
-
-// Draws go on after a success, in their order.
-TEST(ShrinkJobs, DrawsEndAlikeToo) {
-  const Toy toy(R"({"nodes": 5, "seed": 70, "clients": {"operations": 30},
-                    "faults": [{"at": "1s", "crash": "n1"}, {"at": "2s", "crash": "n2"}]})",
-                [](const Value& tree) {
-                  return seed_of(tree) % 2 == 0 && number_at(tree, "/clients/operations", 0) >= 2;
-                });
-  std::string first;
-  for (const unsigned jobs : {1u, 2u, 7u}) {
-    ShrinkOptions options;
-    options.jobs = jobs;
-    shrinking::Search search(toy.judge(), toy.start, toy.trial(toy.start), options);
-    fresh_draws(search);
-    EXPECT_GT(search.improvements(), 1u);
-    const std::string end =
-        write_value_inline(search.best()) + " " + std::to_string(search.replays());
-    if (first.empty()) first = end;
-    EXPECT_EQ(end, first) << jobs << " jobs";
   }
 }
 

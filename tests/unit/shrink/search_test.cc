@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sim/explore/shrink/passes.h"
+#include "sim/explore/shrink/schedules.h"
 #include "tests/unit/shrink/toy.h"
 
 namespace ordain {
@@ -47,31 +47,6 @@ TEST(ShrinkSearch, ShortensARunThatWasAllowedToGrow) {
   EXPECT_TRUE(search.attempt(tree_of(R"({"clients": {"operations": 20}, "overrides": {"a": 1}})")));
 }
 
-TEST(ShrinkSearch, SmallerMeansLessToReadInAll) {
-  const Toy toy(R"({"nodes": 3, "clients": {"operations": 2}, "overrides": {"a": 1, "b": 1, "c": 1,
-                    "d": 1, "e": 1}})",
-                [](const Value&) { return true; });
-  const ShrinkOptions options;
-  Trial original = toy.trial(toy.start);
-  original.size.operations = 9;
-  Search search(toy.judge(), toy.start, original, options);
-  ASSERT_TRUE(search.attempt(tree_of(R"({"nodes": 2, "clients": {"operations": 2},
-                                         "overrides": {"a": 1, "b": 1, "c": 1, "d": 1}})")));
-  const auto smaller = [&](const char* json) {
-    return search.first_smaller({tree_of(json)}).has_value();
-  };
-  // Another story of the same length, one of six operations, one with a server more than ever.
-  EXPECT_FALSE(smaller(R"({"nodes": 2, "clients": {"operations": 5}, "overrides": {"a": 1}})"));
-  EXPECT_FALSE(smaller(R"({"nodes": 2, "clients": {"operations": 6}})"));
-  EXPECT_FALSE(smaller(R"({"nodes": 4, "clients": {"operations": 2}})"));
-  // A fault that strikes instead of four lost messages, and a server that the original had.
-  EXPECT_TRUE(smaller(R"({"nodes": 3, "clients": {"operations": 3},
-                          "faults": [{"at": "1s", "crash": "n1"}]})"));
-  // More faults are no less to read, however few operations.
-  EXPECT_FALSE(smaller(R"({"nodes": 3, "faults": [{"at": "1s", "crash": "n1"},
-                           {"at": "2s", "crash": "n1"}]})"));
-}
-
 TEST(ShrinkSearch, KnowsWhatItHasTriedAndNeverGoesBack) {
   const Toy toy(R"({"x": 9})", [](const Value& tree) { return !names(tree, "2"); });
   const ShrinkOptions options;
@@ -107,7 +82,7 @@ TEST(ShrinkSearch, DoesNothingThatTheOriginalNeverDid) {
   judge.try_out = [&](const Value& tree, uint64_t) {
     Trial out = toy.trial(tree);
     out.kinds = {names(tree, "x") ? "cas" : "put"};
-    if (names(tree, "isolate")) out.kinds.insert("partition");  // what a lost message may become
+    if (names(tree, "isolate")) out.kinds.insert("partition");
     return out;
   };
   Trial original = toy.trial(toy.start);
@@ -115,9 +90,8 @@ TEST(ShrinkSearch, DoesNothingThatTheOriginalNeverDid) {
   const ShrinkOptions options;
   Search search(judge, toy.start, original, options);
   EXPECT_FALSE(search.attempt(tree_of(R"({"nodes": 2, "x": 1})")));
-  EXPECT_FALSE(search.first_smaller({tree_of(R"({"x": 1})")}));
-  EXPECT_TRUE(search.attempt(tree_of(R"({"nodes": 2, "isolate": 1})")));
-  EXPECT_TRUE(search.may_have("get") && search.may_have("pause") && !search.may_have("crash"));
+  EXPECT_FALSE(search.attempt(tree_of(R"({"nodes": 2, "isolate": 1})")));
+  EXPECT_TRUE(search.attempt(tree_of(R"({"nodes": 2})")));
 }
 
 constexpr const char* kStory = R"({"nodes": 5, "seed": 40, "duration": "10s",
@@ -142,7 +116,7 @@ Ended shrink_story(unsigned jobs, uint64_t max_replays) {
   options.jobs = jobs;
   options.max_replays = max_replays;
   Search search(toy.judge(), toy.start, toy.trial(toy.start), options);
-  const bool minimal = run_passes(search);
+  const bool minimal = run_schedule(Schedule::protocol, search);
   return {write_value_inline(search.best()), search.replays(), minimal};
 }
 
@@ -182,14 +156,14 @@ TEST(ShrinkSearch, SharesItsBudgetAmongThePasses) {
   ShrinkOptions options;
   options.max_replays = 300;
   Search search(toy.judge(), toy.start, toy.trial(toy.start), options);
-  EXPECT_FALSE(run_passes(search));
+  EXPECT_FALSE(run_schedule(Schedule::protocol, search));
   EXPECT_EQ(number_at(search.best(), "/clients/operations", 0), 2u);
   EXPECT_LE(search.replays(), 300u);
 
   const ShrinkOptions usual;
   Search by_events(toy.judge(), toy.start, toy.trial(toy.start), usual);
   by_events.share_work(200'000);
-  EXPECT_FALSE(run_passes(by_events));
+  EXPECT_FALSE(run_schedule(Schedule::protocol, by_events));
   EXPECT_LT(number_at(by_events.best(), "/clients/operations", 0), 40u);
 }
 
@@ -199,7 +173,7 @@ TEST(ShrinkSearch, StopsWhenItIsTold) {
   int asked = 0;
   options.stop = [&] { return ++asked > 5; };
   Search search(toy.judge(), toy.start, toy.trial(toy.start), options);
-  EXPECT_FALSE(run_passes(search));
+  EXPECT_FALSE(run_schedule(Schedule::protocol, search));
   EXPECT_TRUE(search.cut_short());
   EXPECT_LE(search.replays(), 6u);
 }

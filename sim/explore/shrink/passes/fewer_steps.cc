@@ -98,11 +98,9 @@ std::vector<Value> with_last_operations(const Search& search) {
 
 }  // namespace
 
-bool fewer_steps(Search& search, const Value& original, const CountSteps& count_steps) {
+void fewer_steps(Search& search, const CountSteps& count_steps) {
   constexpr uint64_t kMostMisses = 60;
-  RunVariations variations(original, search.replays());
-  const StorySize before = search.trial().size;
-  const uint64_t improvements = search.improvements();
+  RunVariations variations(search.start(), search.replays());
   search.first_of(with_last_operations(search));
   uint64_t steps = count_steps(search.best(), search.trial());
   for (uint64_t misses = 0; steps > kReadableSteps && misses < kMostMisses && !search.over();) {
@@ -114,10 +112,7 @@ bool fewer_steps(Search& search, const Value& original, const CountSteps& count_
     });
     steps = is_shorter ? fewer : steps;
     misses = is_shorter ? 0 : misses + 1;
-    if (search.trial().size.faults < before.faults) return true;
   }
-  if (search.improvements() != improvements) run_halving_passes(search);
-  return false;
 }
 
 }  // namespace ordain::shrinking

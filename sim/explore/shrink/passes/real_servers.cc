@@ -5,7 +5,6 @@
 #include <map>
 #include <set>
 
-#include "sim/explore/shrink/decisive_fault.h"
 #include "sim/explore/shrink/noise.h"
 #include "sim/explore/shrink/passes.h"
 #include "sim/explore/shrink/tree.h"
@@ -14,6 +13,11 @@ namespace ordain::shrinking {
 namespace {
 
 constexpr uint64_t kManyOperations = 60;
+
+Duration first_fault_of(const Search& search) {
+  const std::vector<Value>& faults = faults_of(search.start());
+  return faults.empty() ? Duration{} : time_at(faults.front(), "at");
+}
 
 // Clients may wait for their time limit before the final reads, so it moves too.
 Value healing_at(Value tree, Duration time) {
@@ -45,27 +49,6 @@ std::string kind_of_listed_fault(Value fault) {
   return out;
 }
 
-// Tries the last fault of each kind alone, at the start of a short run. These replays are cheap,
-// and a success makes all further ones so.
-void try_short_runs(Search& search, Duration start) {
-  constexpr size_t kMostKinds = 3;
-  constexpr Duration kLongestFault = seconds(3), kAftermath = seconds(2);
-  if (!is_long_before_healing(search)) return;
-  const std::vector<Value>& all = faults_of(search.best());
-  std::set<std::string> kinds;
-  std::vector<Value> candidates;
-  for (size_t i = all.size(); i-- > 0 && candidates.size() < kMostKinds;) {
-    Value fault = all[i];
-    if (time_at(fault, "at") <= start || !kinds.insert(kind_of_listed_fault(fault)).second)
-      continue;
-    fault.set("at", duration_value(start));
-    const Time end = Time{start.ns} + std::min(time_at(fault, "for"), kLongestFault) + kAftermath;
-    candidates.push_back(ending_after(with_faults(search.best(), {fault}),
-                                      std::min(end, search.trial().violation.time)));
-  }
-  if (search.first_of(candidates)) end_after_violation(search, {});
-}
-
 // Returns the last fault of each action and target, with the most frequent ones first. It omits
 // stalls, which have their own series (fewer_stalls.cc).
 std::vector<Value> most_frequent_faults(const Value& tree) {
@@ -91,10 +74,60 @@ std::vector<Value> most_frequent_faults(const Value& tree) {
   return out;
 }
 
+// The original run had a fault at `start`, so the servers were meant to be up by then.
+void start_faults_at(Search& search, Duration start) {
+  std::vector<Value> faults = faults_of(search.best());
+  if (faults.empty()) return;
+  const Duration shift = time_at(faults.front(), "at") - start;
+  if (shift < seconds(1)) return;
+  for (Value& fault : faults) {
+    if (time_at(fault, "at") < shift) return;  // it waits for a fact
+    fault.set("at", duration_value(time_at(fault, "at") - shift));
+  }
+  const Duration duration = time_at(search.best(), "duration") - shift;
+  Value tree = with_faults(search.best(), std::move(faults));
+  tree.set("duration", duration_value(duration));
+  search.attempt(search.trial().in_liveness ? healing_at(tree, duration) : tree);
+}
+
+}  // namespace
+
+// With other faults, the violation may come a little later.
+void end_soon_after_violation(Search& search) { end_after_violation(search, seconds(2)); }
+
+void end_at_violation(Search& search) { end_after_violation(search, {}); }
+
+void quiet_links_at_once(Search& search) {
+  if (const auto quiet = without_noise(search.best(), noise_kinds())) search.attempt(*quiet);
+}
+
+// Tries the last fault of each kind alone, at the start of a short run. These replays are cheap,
+// and a success makes all further ones so.
+void try_short_runs(Search& search) {
+  constexpr size_t kMostKinds = 3;
+  constexpr Duration kLongestFault = seconds(3), kAftermath = seconds(2);
+  if (!is_long_before_healing(search)) return;
+  const Duration start =
+      duration_of(search.best().at_pointer("/config/aim_from")).value_or(first_fault_of(search));
+  const std::vector<Value>& all = faults_of(search.best());
+  std::set<std::string> kinds;
+  std::vector<Value> candidates;
+  for (size_t i = all.size(); i-- > 0 && candidates.size() < kMostKinds;) {
+    Value fault = all[i];
+    if (time_at(fault, "at") <= start || !kinds.insert(kind_of_listed_fault(fault)).second)
+      continue;
+    fault.set("at", duration_value(start));
+    const Time end = Time{start.ns} + std::min(time_at(fault, "for"), kLongestFault) + kAftermath;
+    candidates.push_back(ending_after(with_faults(search.best(), {fault}),
+                                      std::min(end, search.trial().violation.time)));
+  }
+  if (search.first_of(candidates)) end_after_violation(search, {});
+}
+
 // A system often gets stuck when a fault interrupts its recovery from an earlier one. Removing any
 // fault moves that window, so this pass tries new, short runs: one fault alone, and then repeated
 // after the usual delays of a retry.
-void try_fault_bursts(Search& search, Duration start) {
+void try_fault_bursts(Search& search) {
   constexpr size_t kBurstLength = 3, kMostSuspects = 2, kBurstSeeds = 4;
   if (search.trial().violation.property != "recovers" ||
       faults_of(search.best()).size() <= kBurstLength) {
@@ -104,7 +137,7 @@ void try_fault_bursts(Search& search, Duration start) {
   Value base = search.best();
   const auto add_burst = [&](const Value& fault, size_t count, Duration gap) {
     std::vector<Value> burst(count, fault);
-    Duration next = start;
+    Duration next = first_fault_of(search);
     for (Value& copy : burst) {
       copy.set("at", duration_value(next));
       next = next + time_at(fault, "for") + gap;
@@ -153,7 +186,6 @@ void try_other_seeds(Search& search) {
   constexpr uint64_t kOtherSeeds = 12;
   // A failure that needs several faults rarely recurs in another schedule.
   if (faults_of(search.best()).size() > 1) return;
-  search.keep_seed(false);
   const uint64_t first = seed_of(search.best());
   for (uint64_t i = 1; i <= kOtherSeeds && is_long_before_healing(search); ++i) {
     Value tree = search.best();
@@ -164,32 +196,7 @@ void try_other_seeds(Search& search) {
   }
 }
 
-// Most failures need one fault, and most often one of the last.
-void keep_one_fault(Search& search) {
-  constexpr size_t kMostTriedAlone = 6;
-  const std::vector<Value> all = faults_of(search.best());
-  std::vector<Value> candidates{with_faults(search.best(), {})};
-  for (size_t i = 0; i < std::min(all.size(), kMostTriedAlone); ++i) {
-    candidates.push_back(with_faults(search.best(), {all[all.size() - 1 - i]}));
-  }
-  search.first_of(candidates);
-}
-
-// The original run had a fault at `start`, so the servers were meant to be up by then.
-void start_faults_at(Search& search, Duration start) {
-  std::vector<Value> faults = faults_of(search.best());
-  if (faults.empty()) return;
-  const Duration shift = time_at(faults.front(), "at") - start;
-  if (shift < seconds(1)) return;
-  for (Value& fault : faults) {
-    if (time_at(fault, "at") < shift) return;  // it waits for a fact
-    fault.set("at", duration_value(time_at(fault, "at") - shift));
-  }
-  const Duration duration = time_at(search.best(), "duration") - shift;
-  Value tree = with_faults(search.best(), std::move(faults));
-  tree.set("duration", duration_value(duration));
-  search.attempt(search.trial().in_liveness ? healing_at(tree, duration) : tree);
-}
+void start_faults_sooner(Search& search) { start_faults_at(search, first_fault_of(search)); }
 
 // For a violation that only the final reads show.
 void end_with_faults(Search& search) {
@@ -207,55 +214,13 @@ void end_with_faults(Search& search) {
 }
 
 // A fault may have to hit a short window, which also occurs early in the run.
-void try_other_moments(Search& search, Duration start) {
+void try_other_moments(Search& search) {
   constexpr int64_t kMoments = 24;
   for (int64_t i = 1; i <= kMoments && search.trial().size.operations > kReadableSteps; ++i) {
     const uint64_t before = search.improvements();
-    start_faults_at(search, start + milliseconds(7 * i * i));
+    start_faults_at(search, first_fault_of(search) + milliseconds(7 * i * i));
     if (search.improvements() != before) return end_with_faults(search);
   }
-}
-
-}  // namespace
-
-bool run_server_passes(Search& search, const OtherFailure& other_failure,
-                       std::optional<CrashPoint>* decisive_call) {
-  search.allow_longer_runs();
-  const std::vector<Value>& faults = faults_of(search.best());
-  const Duration first_fault = faults.empty() ? Duration{} : time_at(faults.front(), "at");
-  search.begin_pass("truncate", 1);
-  end_after_violation(search, seconds(2));  // with other faults, it may come a little later
-  if (decisive_call != nullptr) *decisive_call = isolate_decisive_fault(search);
-  search.begin_pass("drop faults", 1);
-  try_fault_bursts(search, first_fault);
-  search.begin_pass("fewer stalls", 1);
-  fewer_stalls(search, other_failure);
-  search.keep_seed(true);
-  search.begin_pass("quiet network", 1);
-  if (const auto quiet = without_noise(search.best(), noise_kinds())) search.attempt(*quiet);
-  search.begin_pass("drop faults", 1);
-  try_short_runs(search,
-                 duration_of(search.best().at_pointer("/config/aim_from")).value_or(first_fault));
-  keep_one_fault(search);
-  drop_faults(search);
-  if (search.best().find("events") != nullptr) {
-    search.begin_pass("drop entries", 1);
-    drop_entries(search);
-  }
-  const bool minimal = !search.cut_short();
-  search.begin_pass("earlier", 1);
-  start_faults_at(search, first_fault);
-  end_with_faults(search);
-  search.begin_pass("fewer clients", 1, 2);
-  fewer_clients(search);
-  search.begin_pass("earlier", 1);
-  try_other_moments(search, first_fault);
-  start_clients_later(search);
-  search.begin_pass("truncate", 1);
-  end_after_violation(search, {});
-  search.begin_pass("earlier", 1);
-  try_other_seeds(search);
-  return minimal;
 }
 
 }  // namespace ordain::shrinking
