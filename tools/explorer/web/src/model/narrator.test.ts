@@ -131,3 +131,21 @@ it('names all matching replies after the primary has crashed', async () => {
   await explorer.player.skip(kSecond);
   expect(await read(explorer)).toMatch(/the reply from n\d and n\d: ok/);
 });
+
+it('says what holds after several actions at one instant', async () => {
+  const explorer = await open('playgrounds/raft'), {editor, player} = explorer;
+  await player.skip(kSecond);
+  await editor.act(isolation(explorer, 'n5'));
+  await editor.act({heal: 'all'});
+  await player.skip(2 * kSecond);
+  expect(await read(explorer)).toMatch(/^All partitions heal(?!.*isolated)/);
+  for (const entry of [{crash: 'n1'}, {crash: 'n2'}, {restart: 'n1'}]) await editor.act(entry);
+  expect(await read(explorer)).toMatch(/^(?!.*n1 (and n2 )?crash).*n2 (crashes|is down)/);
+  await editor.act({crash: 'n1'});
+  expect(await read(explorer)).toMatch(/^n1 and n2 crash(?!.*restarts)/);
+});
+
+it('opens a failure of liveness with its violation', async () => {
+  const explorer = await open('mutants/two_phase_commit/no_resolution');
+  expect(narrate(explorer.scene).violated).toMatch(/Termination/);
+});

@@ -20,13 +20,14 @@ const kMostBeside = 2; // further lines of the same instant
 const kMostOfInstant = 200; // moments that are read; a large cluster may have thousands
 const kInvitation = 'Click a server, a client or a message';
 const kStaging = / \((triggered by .*|".*")\)$/; // a fault's trigger or name, which only a lesson's author needs
+const kOpposites = [['crash', 'start'], ['pause', 'resume'], ['partition', 'heal'], ['hold', 'release']];
 const kDeliver = kKinds.indexOf('deliver');
 
 export function narrate(scene: Scene): Narration {
   const {run, at, isPlayground, isLesson, about} = scene, {opened} = run;
   const episode = episodeAt(scene), [main, ...others] = latestInstant(scene, episode);
-  // Of several violations in one step, the first is the main one.
-  const latest = opened.violations.findLast(v => v.step <= at.step), broken = opened.violations.find(v => v.step === latest?.step);
+  // Of several violations in one step, the first is the main one. One of liveness follows the last step.
+  const latest = opened.violations.findLast(v => Math.min(v.step, run.lastStep) <= at.step), broken = opened.violations.find(v => v.step === latest?.step);
   if (broken && broken.time_ns >= (main?.moment.time_ns ?? 0)) return violation(scene, broken);
   // The run's last step may have no event, and then the player stops before it.
   const ends = at.step >= run.lastStep && (!isLesson || opened.verdict !== 'pass');
@@ -62,7 +63,13 @@ function latestInstant({run: {story}, at, unused, isLesson, isLive}: Scene, {sta
   if (start?.kind === 'action' && start.time_ns > time) return [{moment: start, text: start.text}];
   const isAddressed = ({kind, node}: Moment) => kind === 'send' && at.requests?.some(one => one.node === node && one.since_ns === time && one.to);
   const moments = story.slice(Math.max(0, last + 1 - kMostOfInstant), last + 1).filter(m => m.time_ns === time && isNews(m) && !isAddressed(m));
-  return tell(moments, unused).sort((a, b) => importance(b.moment, at) - importance(a.moment, at));
+  return tell(moments.filter(m => !isSuperseded(m, moments)), unused).sort((a, b) => importance(b.moment, at) - importance(a.moment, at));
+}
+
+// Whether a fault has ended, or a recovery has been undone, within the same instant.
+function isSuperseded(moment: Moment, all: Moment[]): boolean {
+  const kinds = kOpposites.find(pair => pair.includes(moment.kind));
+  return !!kinds && all.some(later => later.event > moment.event && later.node === moment.node && kinds.includes(later.kind) && later.kind !== moment.kind);
 }
 
 // A node's next request may have replaced the one whose result this is.

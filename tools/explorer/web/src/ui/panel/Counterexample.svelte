@@ -9,6 +9,7 @@
   const rows = $derived(stepRows(focus.run!));
   const reached = $derived(reachedRow(rows, focus.step));
   const isMarked = $derived(rows.some(row => row.entry.mutant));
+  const kVerdict = 44; // px that stay covered at the panel's top
   let verbose = $state(false);
 
   // Scrolls only the panel: on a narrow screen, the page itself would jump.
@@ -16,7 +17,7 @@
     const panel = row.closest('.panel');
     if (!panel || panel.scrollHeight <= panel.clientHeight) return;
     const box = row.getBoundingClientRect(), view = panel.getBoundingClientRect();
-    panel.scrollTop += Math.min(box.top - view.top - 8, Math.max(0, box.bottom - view.bottom + 96));
+    panel.scrollTop += Math.min(box.top - view.top - kVerdict, Math.max(0, box.bottom - view.bottom + 96));
   }
 </script>
 

@@ -14,7 +14,7 @@
   let open = $state(explorer.tab === 'checks');
 </script>
 
-<div class={['verdict', {warns}]}>
+<div class={['verdict', {warns, pinned: violation && !open}]}>
   <details bind:open>
     <summary>
       <Icon name={warns ? 'warning' : 'check'} size={14} />
@@ -39,5 +39,6 @@
   b { flex: 1; font-weight: 600; }
   p { padding-bottom: 6px; }
   .warns { border-color: var(--fault); }
+  .pinned { position: sticky; z-index: 1; top: -8px; background: var(--bg); } /* the panel scrolls to the failing step */
   .warns summary { color: var(--fault); }
 </style>
