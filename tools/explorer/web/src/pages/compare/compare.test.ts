@@ -59,6 +59,13 @@ it('the ring moves only the keys of the server that changes, and hash mod N move
   expect(changesOf(['n1', 'x', 'n2', 'n3', 'n1']).members).toEqual(['n3', 'n4', 'n1']);
 });
 
+it('places the keys on the first servers before any change', async () => {
+  for (const method of ['ring', 'modulo'] as const) {
+    const {keys, moved} = await place(core, method, [], 4), after = await place(core, method, ['n5'], 4);
+    expect([keys.map(key => key.owner), moved]).toEqual([after.keys.map(key => key.before ?? key.owner), 0]);
+  }
+});
+
 it('labels keep their distance and stay in the picture', () => {
   expect(spread([-100, -99, 0, 95, 100], 10, 100)).toEqual([-100, -90, 0, 90, 100]);
 });

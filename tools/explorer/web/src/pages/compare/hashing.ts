@@ -27,13 +27,14 @@ export interface Placement {
   needless: number; // between servers that both stayed
 }
 
-// The mutant ring.mod_n replaces the ring's lookup with hash mod N.
+// The mutant ring.mod_n replaces the ring's lookup with hash mod N. The core accepts it only with a change of the
+// servers, so the start is read from a run that ends before its one change.
 export async function place(core: Core, method: 'ring' | 'modulo', toggled: string[], tokens: number): Promise<Placement> {
   const changes = changesOf(toggled).changes.map(({server, joins}) => ({[joins ? 'join' : 'leave']: server}));
   const scenario = JSON.stringify({
     name: method, protocol: 'placement', nodes: kServers.length, mutants: method === 'ring' ? [] : ['ring.mod_n'],
-    config: {methods: ['ring'], keys: kKeys, tokens, details: true, members: kFirst, changes},
-    properties: [], liveness: false, duration: `${changes.length + 1}s`, seed: 7,
+    config: {methods: ['ring'], keys: kKeys, tokens, details: true, members: kFirst, changes: changes.length ? changes : [{join: kServers.at(-1)}]},
+    properties: [], liveness: false, duration: changes.length ? `${changes.length + 1}s` : '1ms', seed: 7,
   });
   const {events: count} = await core.ask({do: 'open', scenario});
   const {events} = await core.ask({do: 'events', first: 0, last: count - 1, kinds: ['fact']});
