@@ -47,11 +47,12 @@ export class Editor {
       return time;
     });
   }
-  // Adds requests to a playground, each when the cluster has become quiet: once Raft has a leader, or the
-  // previous request is done. Shows the time of the last one.
+  // Adds requests to a playground from the shown time on, each when the cluster has become quiet: once Raft
+  // has a leader, or the previous request is done. Shows the time of the last one.
   actInTurn(entries: Entry[]): Promise<boolean> {
-    return this.edit(async () => {
+    return this.edit(async shown => {
       const {experiment} = this;
+      if (shown < experiment.now.opened.end_ns) await experiment.open(experiment.plan!, this.entryTime(shown));
       for (const entry of entries) {
         await this.settle();
         if (experiment.now.stopped) break;

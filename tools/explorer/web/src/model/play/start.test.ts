@@ -38,6 +38,14 @@ it.each(['raft', 'multi_paxos'])('sends the first request of %s once there is a 
   expect((await start(system)).explorer.focus.at!.truth.filter(({leads}) => leads)).toHaveLength(1);
 });
 
+it('sends the first request at the shown time after a rewind', async () => {
+  const {experiment, editor, player, focus} = await open('paxos');
+  await player.skip(3e9);
+  await focus.toTime(1e9);
+  await editor.actInTurn(firstAction(experiment.offer, 'paxos')!.entries);
+  expect([experiment.story.map(line => line.at_ns), focus.end]).toEqual([[1e9], 1e9]);
+});
+
 it('puts five different keys on the ring, and undoes them at once', async () => {
   const {explorer: {experiment, editor}} = await start('ring_store');
   expect(experiment.story.flatMap(({entry}) => Object.keys(entry.put!))).toEqual([...'xyzab']);
