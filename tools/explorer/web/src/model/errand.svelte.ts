@@ -16,17 +16,17 @@ const kAgain = 400; // ms until it is asked how far it is
 export class Errand {
   running = $state<What | null>(null);
   progress = $state('');
-  private number = '';
+  private started?: Promise<{work: string}>;
 
   async do(what: What, {scenario, changes}: Plan, seed: string, seconds: number): Promise<Done> {
     const settings = [...changes.map(c => c.setting), ...(what === 'fuzz' ? [] : [`/seed=${JSON.stringify(seed)}`])];
     const asked = {do: what, scenario, settings, ...(what !== 'shrink' && {seconds}), ...(what === 'fuzz' && {seed})};
     this.progress = '';
-    this.number = (await ask<{work: string}>('POST', '', asked)).work;
     this.running = what;
     try {
+      const {work} = await (this.started = ask<{work: string}>('POST', '', asked));
       for (;;) {
-        const now = await ask<Done>('GET', this.number);
+        const now = await ask<Done>('GET', work);
         if (now.state !== 'running') return now;
         this.progress = now.progress ?? '';
         await new Promise(resolve => setTimeout(resolve, kAgain));
@@ -34,12 +34,12 @@ export class Errand {
     } finally {
       this.running = null;
       void this.stop(); // and the server forgets it
-      this.number = '';
+      this.started = undefined;
     }
   }
   // It ends soon, with what it has.
   async stop(): Promise<void> {
-    if (this.number) await ask('DELETE', this.number).catch(() => {});
+    await this.started?.then(({work}) => ask('DELETE', work)).catch(() => {});
   }
 }
 

@@ -40,7 +40,8 @@
 
 <div class="work">
   {#if errand.running}
-    <button class="act" onclick={() => errand.stop()}>Stop</button>
+    <!-- The second click of a double click on Fuzz would hit this button. -->
+    <button class="act" onclick={event => event.detail > 1 || errand.stop()}>Stop</button>
   {:else}
     <button class="act" onclick={() => start('fuzz')}>Fuzz</button>
     <button class="act" onclick={() => start('explore')}>Explore all schedules</button>
