@@ -13,6 +13,8 @@
   import type {PageProps} from './props';
   import Conflict from './editor/Conflict.svelte';
   import {keepDraft, keepShownVersion, keptDraft, shownVersion} from './editor/draft';
+  import {stillApplying} from './editor/overrides';
+  import {offsetOf} from './editor/places';
 
   const {about, library}: PageProps = $props();
   const kFirst = 'raft/leader_crash.json';
@@ -25,12 +27,12 @@
   let name = $derived(library.nameToSave(file ?? 'scenario.json'));
   let kept: FileVersion | undefined; // as it stands in the folder
   let conflict = $state.raw<FileVersion>();
-  let origin = '';
+  let origin = '', opening = ''; // the address and the text with which editing began
 
   const text = () => editor?.state.doc.toString() ?? '';
   const isKept = () => text() === kept?.text.replaceAll('\r\n', '\n');
   async function here(): Promise<Place> {
-    const {seed, changes} = place;
+    const {seed, changes} = stillApplying(place, opening, text());
     return isKept() ? {scenario: kept!.file, seed, changes} : {scenario: file, text: await pack(text()), seed, changes};
   }
   async function follow() {
@@ -52,7 +54,7 @@
     later = setTimeout(follow, kSettled);
   }
 
-  async function run(changes = place.changes) {
+  async function run(changes = stillApplying(place, opening, text()).changes) {
     if (!editor) return;
     await follow();
     const own = await refusalOf(core!, text(), []), failed = own ?? await refusalOf(core!, text(), changes.map(c => c.setting));
@@ -65,11 +67,9 @@
     keepDraft(origin);
     location.hash = to;
   }
-  // `where` is such as "3:35: /network/loss".
   function showPlace(where = '') {
-    const [, line, column] = /^(\d+):(\d+)/.exec(where)?.map(Number) ?? [], {doc} = editor!.state;
-    if (line && line <= doc.lines)
-      editor!.dispatch({selection: {anchor: Math.min(doc.line(line).to, doc.line(line).from + column - 1)}, scrollIntoView: true});
+    const anchor = offsetOf(editor!.state.doc, where);
+    if (anchor !== undefined) editor!.dispatch({selection: {anchor}, scrollIntoView: true});
     editor!.focus();
   }
 
@@ -112,6 +112,7 @@
     origin = draft?.origin ?? location.hash;
     void (async () => {
       const [{editScenario}, doc] = await Promise.all([import('./editor/text_editor'), loading]);
+      opening = doc;
       core = await startCore();
       if (gone) return core.close();
       editor = await editScenario(parent, draft?.text ?? doc, core, {run: () => void run(), changed});

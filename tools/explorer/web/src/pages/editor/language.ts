@@ -5,6 +5,7 @@ import type {Diagnostic} from '@codemirror/lint';
 import type {EditorState} from '@codemirror/state';
 import type {EditorView, Tooltip} from '@codemirror/view';
 import type {Core} from '../../core/questions';
+import {offsetOf} from './places';
 import type {ScenarioSchema} from './schema';
 
 type SyntaxNode = ReturnType<ReturnType<typeof syntaxTree>['resolveInner']>;
@@ -70,8 +71,7 @@ export function problemsFrom(core: Core) {
   return async ({state}: EditorView): Promise<Diagnostic[]> => {
     const {problems} = await core.ask({do: 'validate', scenario: state.doc.toString()});
     return problems.map(({place, message, allowed, suggestion}) => {
-      const [, line = 1, column = 1] = /^(\d+):(\d+)/.exec(place)?.map(Number) ?? [];
-      const row = state.doc.line(Math.min(state.doc.lines, line)), from = Math.min(row.to, row.from + column - 1);
+      const from = offsetOf(state.doc, place) ?? 0, row = state.doc.lineAt(from);
       const to = Math.max(from, Math.min(row.to, syntaxTree(state).resolveInner(from, 1).to));
       return {from, to, severity: 'error', message: [message, suggestion, allowed].filter(Boolean).join('\n')};
     });
