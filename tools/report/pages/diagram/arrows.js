@@ -22,14 +22,15 @@ function fateOf({event, to, lost}, known) {
   return lost?.event <= known ? 'lost' : 'flying';
 }
 
-// A message that is lost or in flight ends short of its receiver.
+// A message that is lost or in flight ends short of its receiver. One in flight reaches to the present, so that
+// a later message can be seen to overtake it.
 /** @type {(drawing: Drawing, arrow: Arrow) => Line} */
-function lineOf({x, y, axis, frame, known}, arrow) {
+function lineOf({x, y, axis, frame, now, known}, arrow) {
   const {from, to, lost} = arrow, fate = fateOf(arrow, known.event), step = Math.min(axis.pitch ?? 16, 4 * frame.font);
   const way = Math.sign(arrow.row - from.row), start = x(from, from.row);
   const arrives = to && (fate === 'delivered' || fate === 'later');
   const end = arrives ? x(to, to.row) :
-    Math.max(start + step * (fate === 'lost' ? 0.7 : 0.9), fate === 'lost' && !axis.pitch ? x(lost) : 0);
+    Math.max(start + step * (fate === 'lost' ? 0.7 : 0.9), fate === 'flying' ? x(now) : axis.pitch ? 0 : x(lost));
   const [dx0, dy0] = from.clock ? clockSize(frame, from) : [0, 0];
   const [dx1, dy1] = !arrives ? [0, Math.min(frame.row * 0.3, frame.font)] : to.clock ? clockSize(frame, to) : [0, 0];
   const x0 = start + dx0, y0 = y(from.row) + way * dy0 * 0.7, x1 = end - dx1, y1 = y(arrow.row) - way * dy1 * 0.7;

@@ -85,6 +85,14 @@ it('shows a message as in flight until it is lost, and nothing of later steps', 
   expect(svgOf(after)).toMatch(/crashes/);
 });
 
+it('draws a message in flight past the arrival of one that overtakes it', () => {
+  const trace = new Trace();
+  send(trace.step(0), 1, 'Slow', 1);
+  trace.round('Fast');
+  const [slow, fast] = trace.draw(35).lines;
+  expect([slow.fate, fast.fate, slow.x1 > fast.x1]).toEqual(['flying', 'delivered', true]);
+});
+
 it.each([[355, 240], [595, 400], [1220, 490]])('has legible labels that cover no other at %i x %i', (width, height) => {
   const trace = new Trace();
   for (let i = 0; i < 9; ++i) trace.deliver(trace.deliver(trace.step(i % 3), `RequestVote${i}`, (i + 2) % 3), `Reply${i}`, i % 3);
