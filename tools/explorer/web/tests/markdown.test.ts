@@ -40,7 +40,8 @@ beforeAll(async () => {
     copyFileSync(join(kRoot, 'tools/docs/explorer.png'), join(course, 'lessons/figures', name));
   const lesson = readFileSync(join(kRoot, 'scenarios/lessons/message.md'), 'utf8');
   writeFileSync(join(course, 'lessons/mine.md'), lesson.replace(/^## .*\n/m, title => title + kText));
-  writeFileSync(join(course, 'lessons/README.md'), 'No list yet.');
+  writeFileSync(join(course, 'lessons/README.md'), 'No list yet, but see [week 1](Week1.md).');
+  writeFileSync(join(course, 'lessons/Week1.md'), lesson);
   reader = await Reader.start();
 });
 afterAll(async () => {
@@ -77,6 +78,16 @@ it('shows it as GitHub does, publishes only its own image, and saves that with i
   } finally {
     server.kill();
   }
+});
+
+it('follows a link to a lesson, whatever its name', async () => {
+  execFileSync(kProgram, ['serve', course, '--write', join(home, 'linked.html')]);
+  const page = await reader.open(kLesson, {url: pathToFileURL(join(home, 'linked.html')).href, offline: true});
+  await page.evaluate(() => void (location.hash = '#/read?file=lessons/README.md'));
+  await page.getByRole('link', {name: 'week 1'}).click();
+  await page.getByText('1 of 8', {exact: true}).waitFor();
+  await page.goBack();
+  await page.getByText('No list yet').waitFor();
 });
 
 it('shows it in a course that is one file', async () => {

@@ -4,19 +4,19 @@ import type {Library} from './library';
 import {writeAddress} from './address';
 
 const kLessons = 'lessons/';
-const kEntry = /^\d+\. \[(.+?)\]\(([^)\s]+\.md)\): (.*?) (\d+) minutes$/gm;
+const kEntry = /^\d+\. \[(.+?)\]\(([^)\s]+\.md)\): (.*?)(?: (\d+) minutes?\.?)? *$/gm;
 
 export interface LessonEntry {
   file: string; // "lessons/election.md"
   title: string;
   idea: string;
-  minutes: number;
+  minutes: number; // 0 if the list does not say
 }
 
 export async function lessonsOf(library: Library): Promise<LessonEntry[]> {
   const index = await library.text(`${kLessons}README.md`).catch(() => '');
   return [...index.matchAll(kEntry)].map(([, title, file, idea, minutes]) =>
-    ({file: resolve(file, kLessons), title, idea, minutes: Number(minutes)}));
+    ({file: resolve(file, kLessons), title, idea, minutes: Number(minutes ?? 0)}));
 }
 
 // "../raft/x.json", as a lesson's folder sees it, is "raft/x.json" for the library.
@@ -34,12 +34,10 @@ export const leavesLibrary = (path: string, folder: string) =>
 
 export const isRelative = (path: string) => !/^([^/]*:|\/\/)/.test(path);
 
-// Documents begin with a capital, as README.md does; the other texts are lessons. An address of any
-// other scheme could run a script, and leads nowhere.
+// An address of any other scheme could run a script, and leads nowhere.
 export function hrefOf(path: string, folder: string): string | undefined {
   if (/^(https?:|mailto:|#)/i.test(path)) return path;
   if (!isRelative(path)) return undefined;
-  const file = resolve(path, folder), name = file.slice(file.lastIndexOf('/') + 1);
-  if (file.endsWith('.json')) return writeAddress('run', {scenario: file});
-  return writeAddress(/^[A-Z]/.test(name) ? 'read' : 'lesson', {file});
+  const file = resolve(path, folder);
+  return file.endsWith('.json') ? writeAddress('run', {scenario: file}) : writeAddress('read', {file});
 }

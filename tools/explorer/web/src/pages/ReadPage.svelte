@@ -1,5 +1,8 @@
-<!-- A document of the scenarios' folder, such as the one for teachers. -->
+<!-- A document of the scenarios' folder, such as the one for teachers. A link cannot tell a lesson from a
+     document, so this page passes a lesson on to its own. -->
 <script lang="ts">
+  import {Lexer} from 'marked';
+  import {writeAddress} from '../model/address';
   import Header from '../ui/Header.svelte';
   import Prose from '../ui/Prose.svelte';
   import type {PageProps} from './props';
@@ -7,12 +10,14 @@
   const {about, library}: PageProps = $props();
   const file = $derived(about.get('file') ?? 'lessons/TEACHING.md');
   const text = $derived(library.text(file));
+  const isLesson = (markdown: string) => Lexer.lex(markdown).some(token => token.type === 'code' && token.lang === 'json lesson');
 </script>
 
 <Header><a class="tool" href="#/">Lessons</a></Header>
 <main>
   {#await text then text}
-    <Prose {text} folder={file.slice(0, file.lastIndexOf('/') + 1)} />
+    {#if isLesson(text)}<p {@attach () => location.replace(writeAddress('lesson', {file}))}>Opening the lesson…</p>
+    {:else}<Prose {text} folder={file.slice(0, file.lastIndexOf('/') + 1)} />{/if}
   {:catch}
     <h1>File not found: {file}</h1>
   {/await}
