@@ -11,7 +11,7 @@ import {kEngine, pack} from '../src/model/address';
 import {measure} from './legibility';
 import {barriers, copied, downloaded, kProgram, kRoot, openDetails, Reader, settled, showPicture} from './browser';
 
-const kWide = {width: 1440, height: 900}, kProjector = {width: 1024, height: 768}, kPhone = {width: 390, height: 844};
+const kWide = {width: 1440, height: 900}, kProjector = {width: 1024, height: 768}, kPhone = {width: 390, height: 720};
 const folder = mkdtempSync(join(tmpdir(), 'ordain-'));
 let reader: Reader, page: Page;
 beforeAll(async () => void (page = await (reader = await Reader.start()).open('#/')));
@@ -72,12 +72,23 @@ async function fillIn(setting: string) {
   else for (const [i, one] of [value].flat().entries()) await field.getByRole('spinbutton').nth(i).fill(`${parseFloat(one)}`);
 }
 
+// What would have to be scrolled inside the page: a picture, or the last of the highlighted rules.
+const cutOff = () => page.evaluate(async () => {
+  await new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done))); // pictures measure their frames
+  const cut = [...document.querySelectorAll('[data-picture], [data-picture] .content')]
+    .filter(one => one.scrollHeight > one.clientHeight + 2 || one.scrollWidth > one.clientWidth + 2);
+  const rule = [...document.querySelectorAll('.rules [aria-current]')].at(-1), bottomOf = (one: Element) => one.getBoundingClientRect().bottom;
+  if (rule && bottomOf(rule) > 2 + Math.min(bottomOf(rule.parentElement!), bottomOf(document.querySelector('nav[aria-label=Parts]')!))) cut.push(rule);
+  return cut.map(one => one.textContent!.slice(0, 40));
+});
+
 it.each(kLessons)('%s: on a projector, its questions come out as it says, and Next stays in sight', async name => {
   await lesson(name, undefined, kProjector);
   const right = answers(name), parts = file(`${name}.md`).split('\n# Answers\n')[0].match(/^## /gm)!.length;
   for (let part = 1; part <= parts; ++part) {
     await page.getByText(`${part} of ${parts}`, {exact: true}).waitFor();
     await loaded();
+    expect.soft(await cutOff(), `part ${part}`).toEqual([]);
     const title = (await here().locator('h2').textContent())!.trim(), {option, set} = right.get(title) ?? {};
     if (option) {
       await here().getByRole('radio').nth(option - 1).check();
@@ -222,13 +233,22 @@ it.each([
   expect([await page.locator('article').isVisible(), await page.locator('[data-picture]').count()]).toEqual([false, 1]);
 });
 
-it('keeps every picture on a phone, and the play bar covers no question in Present', async () => {
+it.each(['sharding', 'lineage'])('%s: on a phone, each part begins at its title, and its pictures are whole', async name => {
+  await lesson(name, undefined, kPhone);
+  for (let part = 1; ; ++part) {
+    await loaded();
+    expect.soft([await inSight(here().locator('h2')), await cutOff()], `part ${part}`).toEqual([true, []]);
+    await page.locator('[data-picture]').last().scrollIntoViewIfNeeded();
+    if (!(await button('Next').count())) break;
+    expect([await inSight(button('Run the clock')), await inSight(button('Next'))]).toEqual([true, true]);
+    await button('Next').click();
+  }
+});
+
+it('shows both pictures on a phone, and the play bar covers no question in Present', async () => {
   await lesson('figure_8', 5, kPhone);
-  expect([await inSight(page.locator('.logs .row').last()), await inSight(button('Next'))]).toEqual([true, true]);
-  await showPicture(page, 'Cluster');
-  expect(await inSight(button(/^n3,/))).toBe(true);
-  await showPicture(page, 'Messages');
-  expect(await inSight(page.getByRole('application'))).toBe(true);
+  await loaded();
+  expect(await page.locator('[data-picture]').count()).toBe(2);
   await page.keyboard.press('p');
   expect(await page.locator('article section:visible').count()).toBe(1);
   for (const viewport of [kPhone, kProjector]) {
@@ -237,6 +257,31 @@ it('keeps every picture on a phone, and the play bar covers no question in Prese
     await button('Check').scrollIntoViewIfNeeded();
     expect([await inSight(button('Check')), await inSight(button('Run the clock'))]).toEqual([true, true]);
   }
+});
+
+it('leaves the arrows to the time slider, and keeps the focus at an answer', async () => {
+  await lesson('message', 2);
+  await loaded();
+  await page.getByRole('slider').press('ArrowRight');
+  await page.waitForURL(/part=2&step=/);
+  await button('Next').press('ArrowRight');
+  await here().getByRole('radio').first().check();
+  await button('Check').press('Enter');
+  await told('Incorrect.');
+  await page.keyboard.press('Tab');
+  expect(await page.locator(':focus').textContent()).toBe('Try again');
+});
+
+it('shows on a phone’s start page where to begin, how far the reader is, and what is done', async () => {
+  await go('#/', kPhone, savedBy014('message', 8, true, 'answer3=2'));
+  expect([await inSight(link('Start lesson 2')), await link(/^Ping:/).getByText('done').isVisible()]).toEqual([true, true]);
+  await link('Start lesson 2').click();
+  await button('Next').click();
+  await follow('#/');
+  await link('Continue lesson 2').waitFor();
+  await link(/^Logical time/).getByText('part 2 of 7').waitFor();
+  await link('Lesson on Three-phase commit').click();
+  await here().getByRole('heading', {name: 'Three-phase commit starts with the same vote'}).waitFor();
 });
 
 it('does not play past an open prediction, says why an answer is wrong, and asks again', async () => {
@@ -321,7 +366,7 @@ it('lets a student submit a request to Raft, and marks a lesson done only when i
 
 it('lets a student solve a challenge in the playground, and saves it at once beside the earlier answers', async () => {
   const work = `answer2=2&answer4=3${settingsOf(7, answers('majorities').get('Break it: make the cluster unavailable')!.set!)}&answer7=1`;
-  await go('#/lesson?file=lessons/majorities.md', kWide, savedBy014('majorities', 8, false, work));
+  await go('#/lesson?file=lessons/majorities.md', kPhone, savedBy014('majorities', 8, false, work));
   await link('Open the playground').click();
   await page.getByRole('region', {name: 'Challenge'}).waitFor();
   await page.reload();
@@ -337,8 +382,9 @@ it('lets a student solve a challenge in the playground, and saves it at once bes
   await act(/^n5, /, 'Restart');
   await act(/^n5, /, /election/);
   await act(/^n1, /, 'Crash');
+  await page.locator('[data-picture]').last().scrollIntoViewIfNeeded();
   await page.keyboard.press('s');
-  await page.getByRole('heading', {name: 'Solved'}).waitFor();
+  expect(await inSight(page.getByRole('heading', {name: 'Solved'}))).toBe(true);
   const solved = new URL(await copied(page, 'Copy link')).hash;
   expect(await isDone(/^Majority quorums/)).toBe(true);
   await link(/^Majority quorums/).click();

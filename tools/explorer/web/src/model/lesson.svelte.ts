@@ -201,7 +201,7 @@ export class Reading {
     if (!this.isOwn) return;
     const {file, part, linkOf, lesson: {parts}} = this;
     const left = [...parts.keys()].filter(i => this.isOpen(i) || (i === parts.length - 1 && i > this.reached));
-    rememberWork({file, part: linkOf(part), attempts: renumbered(changed, linkOf)}, left.map(linkOf));
+    rememberWork({file, part: linkOf(part), attempts: renumbered(changed, linkOf)}, left.map(linkOf), [part + 1, parts.length]);
   }
   private keyOf(settings: string[]): string {
     return JSON.stringify([this.current.run, this.isChallenge, settings]);

@@ -69,6 +69,7 @@ it('a field writes a setting only while it differs from the scenario', () => {
   expect(withValue(settings, field, rangeOf([150, 150], control))).toEqual(['/other=1']);
   expect(isReversed(field, ['1s', '20ms'])).toBe(true);
   expect([amountOf('1/4', '%'), amountOf(0.5, '%'), amountOf('250us', 'ms'), amountOf('soon', 'ms')]).toEqual([25, 50, 0.25, undefined]);
+  expect(amountOf('-5ms', 'ms')).toBe(-5); // the form refuses it, and must not show another number
 });
 
 it('no position of an option is correct in half of the predictions', () => {

@@ -50,7 +50,7 @@ export const isInjected = (pointer: string) => pointer.endsWith('/-') || pointer
 export function amountOf(value: Json | undefined, unit: Unit): number | undefined {
   if (typeof value === 'number') return unit === '%' ? value * 100 : value;
   if (typeof value !== 'string') return undefined;
-  const [, digits, rest] = /^\s*([\d.]+)\s*(.*?)\s*$/.exec(value) ?? [];
+  const [, digits, rest] = /^\s*(-?[\d.]+)\s*(.*?)\s*$/.exec(value) ?? [];
   const ratio = rest === '%' ? 1 : rest?.startsWith('/') ? 100 / Number(rest.slice(1)) : rest ? NaN : 100;
   const amount = Number(digits) * (unit === 'ms' ? kMilliseconds[rest] : unit === '%' ? ratio : rest ? NaN : 1);
   return Number.isFinite(amount) ? Number(amount.toPrecision(15)) : undefined;

@@ -9,6 +9,7 @@ export interface Progress {
   part: number; // where they were last
   done: boolean; // whether they have reached the end, with an answer to each question
   address?: string; // that restores their answers
+  position?: [part: number, parts: number]; // as the lesson counts them on the screen
   left?: number[]; // the parts that keep it from being done
 }
 let unstored: {[file: string]: Progress} | undefined; // a page from disk may have no storage
@@ -56,7 +57,7 @@ export function ownState(link: LessonState, isOwn: boolean): LessonState | undef
 
 // Saves the attempts that have changed. The others stay as they are, since another tab may have newer ones.
 // Without `left`, these attempts are correct and nothing is known of the other parts.
-export function rememberWork({file, part = 0, attempts: changed}: LessonState, left?: number[]): void {
+export function rememberWork({file, part = 0, attempts: changed}: LessonState, left?: number[], position?: Progress['position']): void {
   const key = keyOf(file), saved = savedState(key), before = saved.file === file ? progress()[key] : undefined;
   if (!before && !isBlank(saved.attempts)) { // they belong to an earlier version
     if (isBlank(changed)) return;
@@ -65,5 +66,5 @@ export function rememberWork({file, part = 0, attempts: changed}: LessonState, l
   const leftBefore = before?.done ? [] : before?.left;
   const now = left?.filter(one => one in changed || (leftBefore?.includes(one) ?? true)) ?? leftBefore?.filter(one => !(one in changed));
   const attempts = {...before && saved.attempts, ...changed};
-  remember(key, {part, done: now?.length === 0, left: now, address: writeLessonState({file, part, attempts})});
+  remember(key, {part, done: now?.length === 0, left: now, position: position ?? before?.position, address: writeLessonState({file, part, attempts})});
 }

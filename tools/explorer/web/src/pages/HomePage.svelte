@@ -8,6 +8,7 @@
   import type {PageProps} from './props';
   import Findings from './home/Findings.svelte';
   import Lessons from './home/Lessons.svelte';
+  import NextLesson from './home/NextLesson.svelte';
   import Playgrounds from './home/Playgrounds.svelte';
   import Scenarios from './home/Scenarios.svelte';
   import Systems from './home/Systems.svelte';
@@ -40,11 +41,12 @@
             <a class="act" href="course.html" download title="All playgrounds and lessons in one file, which needs only a browser">Download the course</a>
           {/if}
         </div>
+        {#if lessons.length}<NextLesson {lessons} />{/if}
         {#if systems.length}<Systems {systems} {lessons} />{/if}
       {/if}
       <Playgrounds {library} except={catalogue ? [] : systems.map(({system}) => system)} />
       <Findings {library} />
-      {#if !catalogue && lessons.length}<section><h2>All lessons, in order</h2><Lessons {library} /></section>{/if}
+      {#if !catalogue && lessons.length}<section><h2>All lessons, in order</h2><Lessons {lessons} /></section>{/if}
       {#if catalogue || !systems.length}<Scenarios {library} />{/if}
     </main>
   {/await}
@@ -55,7 +57,7 @@
   nav a { text-decoration: none; }
   main { max-width: 1160px; margin: auto; padding: 28px var(--gap); }
   .narrow { max-width: 720px; }
-  .intro { display: flex; flex-wrap: wrap; align-items: baseline; justify-content: space-between; gap: 0 16px; margin-bottom: 16px; }
+  .intro { display: flex; flex-wrap: wrap; align-items: baseline; justify-content: space-between; gap: 0 16px; margin-bottom: 8px; }
   .intro p { margin-bottom: 8px; }
   .intro a { display: inline-flex; align-items: center; text-decoration: none; }
   section { margin-bottom: 28px; }

@@ -1,16 +1,14 @@
-<!-- The lessons in reading order; one dark button marks where the reader was. -->
+<!-- The lessons in reading order, and how far the reader is in each. -->
 <script lang="ts">
   import {writeAddress} from '../../model/address';
-  import type {Library} from '../../model/library';
   import {progress} from '../../model/progress';
-  import {type LessonEntry, lessonsOf} from '../../model/shelf';
+  import type {LessonEntry} from '../../model/shelf';
   import Icon from '../../ui/Icon.svelte';
   import {kComparisons} from '../compare/comparisons';
   import {kPictures} from './pictures';
 
-  const {library}: {library: Library} = $props();
+  const {lessons}: {lessons: LessonEntry[]} = $props();
   const seen = progress();
-  const lessons = $derived(lessonsOf(library));
   const stem = ({file}: LessonEntry) => /([^/]+)\.md$/.exec(file)![1];
 </script>
 
@@ -18,24 +16,22 @@
   Comparisons:
   {#each kComparisons as {view, title, idea} (view)}<a class="act" href={writeAddress('compare', {view})} title={idea}>{title}</a>{/each}
 </nav>
-{#await lessons then all}
-  {const now = $derived(all.find(l => !seen[l.file]?.done))}
-  <ol>
-    {#each all as lesson, i (lesson.file)}
-      <li>
-        <a href={writeAddress('lesson', {file: lesson.file})}>
-          <span class="number" aria-hidden="true">{i + 1}</span>
-          <!-- eslint-disable-next-line svelte/no-at-html-tags -- our own shapes -->
-          <svg viewBox="0 0 76 44" aria-hidden="true">{@html kPictures[stem(lesson)] ?? kPictures.any}</svg>
-          <span><span class="title">{lesson.title}</span><span class="idea">{lesson.idea}</span></span>
-          {#if lesson === now}<span class="at here">{seen[lesson.file] || i ? 'Continue' : 'Start'}</span>
-          {:else if seen[lesson.file]?.done}<span class="at done"><Icon name="check" size={14} /><span>done</span></span>
-          {:else}<span class="at">{lesson.minutes} min</span>{/if}
-        </a>
-      </li>
-    {/each}
-  </ol>
-{/await}
+<ol>
+  {#each lessons as lesson, i (lesson.file)}
+    {const own = $derived(seen[lesson.file])}
+    <li>
+      <a href={writeAddress('lesson', {file: lesson.file})}>
+        <span class="number" aria-hidden="true">{i + 1}</span>
+        <!-- eslint-disable-next-line svelte/no-at-html-tags -- our own shapes -->
+        <svg viewBox="0 0 76 44" aria-hidden="true">{@html kPictures[stem(lesson)] ?? kPictures.any}</svg>
+        <span><span class="title">{lesson.title}</span><span class="idea">{lesson.idea}</span></span>
+        {#if own?.done}<span class="at done"><Icon name="check" size={14} /><span>done</span></span>
+        {:else if own}<span class="at begun">{own.position ? `part ${own.position.join(' of ')}` : 'begun'}</span>
+        {:else if lesson.minutes}<span class="at">{lesson.minutes} min</span>{/if}
+      </a>
+    </li>
+  {/each}
+</ol>
 
 <style>
   ol { list-style: none; padding: 0; margin-top: 18px; max-width: 860px; }
@@ -53,12 +49,12 @@
   .idea { color: var(--ink-2); display: block; text-wrap: pretty; }
   .at { font-size: 13px; color: var(--ink-2); white-space: nowrap; display: flex; gap: 6px; align-items: center; }
   .done :global(svg) { color: var(--good); width: 14px; height: 14px; }
-  .here { color: var(--bg); background: var(--ink); border-radius: 7px; padding: 5px 11px; font-weight: 560; }
+  .begun { color: var(--ink); font-weight: 600; }
   @media (max-width: 1000px) {
     ol { margin-top: 10px; }
     li a { grid-template-columns: 56px minmax(0, 1fr); gap: 0 14px; padding: 9px 0; margin: 0; }
-    .number, .at:not(.here) { display: none; }
+    .number { display: none; }
     svg { width: 56px; height: 33px; align-self: start; margin-top: 4px; }
-    .here { grid-column: 2; justify-self: start; margin-top: 8px; padding: 8px 14px; }
+    .at { grid-column: 2; }
   }
 </style>

@@ -9,7 +9,7 @@
 </script>
 
 <ul aria-label="Systems">
-  {#each systems as {system, title, lesson, idea} (system)}
+  {#each systems as {system, title, lesson, part, idea} (system)}
     {const file = $derived(`lessons/${lesson}.md`)}
     <li>
       <!-- eslint-disable-next-line svelte/no-at-html-tags -- constant shapes -->
@@ -19,7 +19,7 @@
       <div>
         <a class="act strong" aria-label="Play {title}" href={writeAddress('play', {system})}>Play</a>
         {#if lessons.some(entry => entry.file === file)}
-          <a class="act" aria-label="Lesson on {title}" href={writeAddress('lesson', {file})}>Lesson</a>
+          <a class="act" aria-label="Lesson on {title}" href={writeAddress('lesson', {file, part})}>Lesson</a>
         {/if}
       </div>
     </li>

@@ -30,4 +30,5 @@
   .act { height: 36px; font-size: inherit; }
   a { display: inline-flex; align-items: center; text-decoration: none; }
   span { flex: 1; white-space: nowrap; }
+  @media (max-width: 899px) { nav { order: 1; height: var(--footer); } }
 </style>

@@ -1,5 +1,5 @@
-<!-- One part beside its run, or below it on a narrow screen. Only the text scrolls, so the pictures and
-     the buttons that turn the page stay in sight. The teacher's view has all parts. -->
+<!-- One part beside its run, where only the text scrolls. A narrow screen has no room for both, so there the run
+     follows the text, and the whole page scrolls. The teacher's view has all parts. -->
 <script lang="ts">
   import {onMount} from 'svelte';
   import type {Reading} from '../../model/lesson.svelte';
@@ -28,17 +28,21 @@
   const turn = (by: number) => () => {
     if (lesson.parts[reading.part + by]) void reading.show(reading.part + by);
   };
+  const clock = clockKeys(reading.explorer);
   const commands: Command[] = [
     {keys: ['PageDown', 'ArrowRight'], run: turn(1)},
     {keys: ['PageUp', 'ArrowLeft'], run: turn(-1)},
     {keys: ['p'], run: () => void (reading.presenting = !presenting)},
     {keys: ['Escape'], run: () => void (reading.presenting = false)},
-    ...clockKeys(reading.explorer),
+    ...clock,
   ];
+  // The arrows belong to the time slider and the diagram while one of them has the focus.
+  const onKey = (event: KeyboardEvent) =>
+    ((event.target as Element).closest('[role=slider], [role=application]') && handle(event, clock)) || handle(event, commands);
 </script>
 
 <svelte:head><title>{lesson.title} – Ordain</title></svelte:head>
-<svelte:window onkeydown={event => handle(event, commands)} />
+<svelte:window onkeydown={onKey} />
 
 <div class={['page', {presenting, all: showsAll, filled: filling !== undefined}]}>
   <Header isBare>
@@ -85,16 +89,11 @@
   :is(aside, [role='note']) + :global(section) { scroll-margin-top: 100vh; } /* keeps the note in sight above a long part */
   .page > :global(header) { min-height: 44px; }
 
-  @media (max-width: 899px) {
-    main { grid-template: 'run' auto 'text' minmax(0, 1fr) 'nav' auto / minmax(0, 1fr); }
-    article { padding: 12px var(--gap); }
-  }
   .filled > :global(header), .filled article, .filled main > :global(nav) { display: none; }
   .filled main { grid-template: 'run' minmax(0, 1fr) / minmax(0, 1fr); padding-left: var(--gap); }
-  /* Too low to share, as when magnified: the whole page scrolls. */
-  @media (max-width: 899px) and (max-height: 600px) {
-    .page { height: auto; }
+  @media (max-width: 899px) {
+    .page { height: auto; min-height: 100%; --footer: 55px; }
     main { display: flex; flex-direction: column; }
-    article { overflow: visible; }
+    article { overflow: visible; padding: 12px var(--gap); }
   }
 </style>

@@ -51,6 +51,8 @@
   section > :global(.entries:has(li)) { margin-top: 12px; padding: 4px 6px 4px 12px; border: 1px solid var(--line-2); border-radius: 8px; }
   .answer { margin-top: 12px; padding: 10px 14px; background: var(--sunken); border-radius: 8px; color: var(--ink); }
   code { font: 14px var(--mono); overflow-wrap: anywhere; }
+  @media (min-width: 900px) { :global(.page:not(.all)) section:has(> :global(.rules)) { display: flex; flex-direction: column; max-height: 100%; } }
+  @media (max-width: 899px) { section { scroll-margin-top: 70px; } } /* keeps the header in sight */
   :global(.all) section { padding: 10px 0 14px 14px; border-left: 2px solid var(--line); }
   :global(.all) .here { border-left-color: var(--ink); }
 </style>

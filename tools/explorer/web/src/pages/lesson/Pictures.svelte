@@ -1,6 +1,5 @@
 <!-- The run of a lesson: the pictures that the current part names, and the clock. -->
 <script lang="ts">
-  import {MediaQuery} from 'svelte/reactivity';
   import type {Reading} from '../../model/lesson.svelte';
   import ClockBar from '../../ui/ClockBar.svelte';
   import Frames from '../../ui/Frames.svelte';
@@ -11,16 +10,13 @@
 
   let {reading, filling = $bindable()}: {reading: Reading; filling?: number} = $props();
   const {explorer} = $derived(reading), {focus, experiment} = $derived(explorer);
-  const narrow = new MediaQuery('max-width: 899px');
 
   const isUnplayed = $derived(reading.isChallenge && focus.end <= 1e6); // a playground starts at 1 ms
   // A challenge's opening is not its subject, and the logical clocks have their own caption.
   const clocks = $derived(reading.current.show.find(word => word === 'lamport' || word === 'vector'));
   const isNarrated = $derived(!(reading.isChallenge && !reading.settings.length) && !clocks && !explorer.family.hasCaptions);
   const all = $derived(picturesOf(explorer)), named = $derived(namedPictures(reading.current.show, all));
-  const frames = $derived(
-    narrow.current ? framesOf(named.slice(-1), all) : framesOf(named, reading.presenting ? named : all),
-  );
+  const frames = $derived(framesOf(named, reading.presenting ? named : all));
   // A picture over time needs the whole width.
   const isStacked = $derived(named.some(({kind}) => kind !== 'cluster' && kind !== 'state'));
   let held = $state(-1);
@@ -65,7 +61,13 @@
   .bad { color: var(--fault); font-weight: 600; }
 
   @media (max-width: 899px) {
-    .run { order: -1; padding: 4px 8px 0; border-bottom: 1px solid var(--line); }
-    .run :global(.frame:not(.filling) > .picture) { height: clamp(230px, 34vh, 400px); }
+    .run { flex: 1 0 auto; padding: 4px 8px 0; border-top: 1px solid var(--line); }
+    /* A picture takes the height that it needs, so that nothing scrolls inside it. */
+    .run :global(.frame:not(.filling) > .picture) { height: auto; min-height: 300px; }
+    .run :global(:is(.sheet, .flow)) { flex: 1 0 auto; display: grid; container-type: inline-size; }
+    .run :global(:is(.sheet, .flow) > .content) { height: auto; }
+  }
+  @media (max-width: 899px) and (min-height: 600px) {
+    .run > :global([aria-label='Clock']) { position: sticky; z-index: 2; bottom: var(--footer); background: var(--bg); }
   }
 </style>

@@ -36,5 +36,5 @@
   small { font-size: 15px; font-weight: 600; white-space: nowrap; color: var(--good); }
   .wrong small { color: var(--fault); }
   input { accent-color: var(--ink); width: 16px; height: 16px; flex: none; margin: 0; }
-  button { margin-top: 12px; scroll-margin: 12px; }
+  button { margin-top: 12px; scroll-margin: calc(12px + var(--footer, 0px)); }
 </style>

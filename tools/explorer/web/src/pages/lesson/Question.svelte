@@ -18,6 +18,12 @@
   });
   // The run's own words, for what does not do.
   const ending = $derived(grade?.ending && (question.kind === 'fix' ? `With seed ${grade.seed}, ${grade.ending}` : grade.ending));
+
+  // Check is removed or disabled while it works, and the keyboard would start again at the top of the page.
+  function reveal(status: HTMLElement) {
+    if (document.activeElement === document.body) status.focus({preventScroll: true});
+    status.scrollIntoView({block: 'nearest'});
+  }
 </script>
 
 {#if question.kind === 'predict'}
@@ -41,7 +47,7 @@
   </div>
 {/if}
 
-<div role="status" {@attach status => void (result && reading.touched && status.scrollIntoView({block: 'nearest'}))}>
+<div role="status" tabindex="-1" {@attach status => void (result && reading.touched && reveal(status))}>
   {#if result?.failed}
     <p><b>Cannot run this answer.</b> {[result.failed.place, result.failed.error, result.failed.allowed, result.failed.suggestion].filter(Boolean).join('; ')}</p>
   {:else if grade}
@@ -54,7 +60,7 @@
 
 <style>
   .row { display: flex; flex-wrap: wrap; gap: 8px 12px; align-items: center; margin-top: 12px; color: var(--ink-2); }
-  [role='status'] { scroll-margin: 56px; }
+  [role='status'] { scroll-margin: 56px; outline: none; }
   [role='status'] p { margin-top: 12px; }
   a { display: inline-flex; align-items: center; text-decoration: none; }
   b { font-weight: 620; }

@@ -17,7 +17,7 @@
   });
 </script>
 
-<section aria-label="Challenge" class={{solved}}>
+<section aria-label="Challenge" class={{solved}} {@attach goal => void (solved && goal.scrollIntoView({block: 'nearest'}))}>
   <div>
     <h2 aria-live="polite">{solved ? 'Solved' : challenge.title}</h2>
     <Prose text={solved ? challenge.why : challenge.goal} folder="lessons/" />

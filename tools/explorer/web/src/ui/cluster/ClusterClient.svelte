@@ -1,4 +1,4 @@
-<!-- One client, with its latest request and the result beside it. -->
+<!-- One client, with its latest request and the result beside it. Its menu has all of a text that is cut. -->
 <script lang="ts">
   import type {NodeControls} from '../../core/play_protocol';
   import type {NodeRequest} from '../../core/protocol';
@@ -22,12 +22,12 @@
   const kLetter = 10.5; // the usual width of a large character
   const kThreeLines = 60; // the height of three lines of a long text
 
-  let textHeight = $state(0);
   const {x, y, label} = $derived(place);
   const waits = $derived(!!controls?.busy_with || (!!latest && latest.result === undefined));
   const {request, result, source, waiting}: Partial<RequestWords> = $derived(words ?? {});
   const isLong = $derived(!!label && kLetter * Math.max(request?.length ?? 0, `→ ${result}${source}`.length) > label.width);
   const needsThreeLines = $derived(!!label && label.height < kThreeLines && kLetter * `${request} → ${result ?? waiting}${source}`.length > 3 * label.width);
+  const lineHeight = $derived(needsThreeLines ? 16 : isLong ? 20 : 22);
 </script>
 
 <g role="listitem">
@@ -41,9 +41,8 @@
   </g>
   {#if label}
     <foreignObject x={label.x} y={label.y} width={label.width} height={label.height}>
-      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <div class={[label.side, {long: isLong, tight: needsThreeLines}]} tabindex={textHeight > label.height ? 0 : undefined}>
-        <p bind:offsetHeight={textHeight}>
+      <div class={[label.side, {long: isLong, tight: needsThreeLines}]} style:line-height="{lineHeight}px">
+        <p style:--lines={Math.max(1, Math.floor(label.height / lineHeight))}>
           {#if !latest}<span class="quiet">{controls?.operator ? 'Operator' : isService ? 'Service' : 'Client'}</span>
           {:else}
             <span>{request}</span>
@@ -62,9 +61,10 @@
   .client:hover rect, .chosen { fill: var(--sunken); }
   .waits { stroke: var(--ink); stroke-width: 3; }
   text { font-size: 20px; font-weight: 640; fill: var(--ink); }
-  div { height: 100%; display: grid; align-content: safe center; overflow-y: auto; outline-offset: -2px; font-size: 18px; line-height: 22px; }
-  .long { font-size: 16px; line-height: 20px; overflow-wrap: anywhere; }
-  .tight { font-size: 14px; line-height: 16px; }
+  div { height: 100%; display: grid; align-content: safe center; font-size: 18px; }
+  p { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: var(--lines); line-clamp: var(--lines); overflow: hidden; }
+  .long { font-size: 16px; overflow-wrap: anywhere; }
+  .tight { font-size: 14px; }
   .left { text-align: right; }
   div:not(.long) span { display: inline-block; }
   .quiet, .result { color: var(--ink-2); }

@@ -117,4 +117,10 @@
   .down { border-color: var(--fault); color: var(--fault); }
   ul { list-style: none; padding: 0; font-size: max(16px, 0.85em); color: var(--ink-2); }
   li b { color: var(--ink); font-weight: 600; }
+  @container (max-width: 360px) {
+    th, td { padding-right: 0.3em; }
+    .state { padding-inline: 0.2em; }
+    .state b { font-size: 1em; }
+    .outlined b { white-space: normal; }
+  }
 </style>
