@@ -25,6 +25,7 @@ line '--why shows a step in which the mutant acted' \
   ./dev bench mutants --causes "$(share 1000)" --jobs "$(nproc)"
 line 'a run as one file is smaller than 3.8 MB' one_file
 line 'in Chromium: every view of a newly shrunk failure of each mutant' fresh_failures
+line 'in Firefox: a playground, its link and a whole lesson' node tests/acceptance/firefox.mjs "$ordain"
 full_line 'the core in the page makes the runs of the program' page_tests unit
 full_line 'in Chromium: steps, what-ifs, sharing, lessons, accessibility' page_tests browser
 full_line 'a million events, a what-if and Next event, on the screen in time' node tests/acceptance/page_speed.mjs "$ordain"

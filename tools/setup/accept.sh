@@ -27,6 +27,8 @@ install_for() {
     need "lib$(basename "$(readlink -f /usr/bin/python3)")-testsuite"
   elif [[ $1 == corpus || $1 == labs ]]; then
     need golang-go default-jdk-headless
+  elif [ "$1" = explorer ]; then
+    need firefox-esr
   elif [ "$1" = native ]; then
     need iproute2 strace curl xfsprogs
   elif [ "$1" = arm64 ]; then
