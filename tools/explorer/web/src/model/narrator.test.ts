@@ -139,7 +139,7 @@ it('says what holds after several actions at one instant', async () => {
   await editor.act({heal: 'all'});
   await player.skip(2 * kSecond);
   expect(await read(explorer)).toMatch(/^All partitions heal(?!.*isolated)/);
-  for (const entry of [{crash: 'n1'}, {crash: 'n2'}, {restart: 'n1'}]) await editor.act(entry);
+  for (const [what, node] of [['crash', 'n1'], ['crash', 'n2'], ['restart', 'n1']]) await editor.act({[what]: node});
   expect(await read(explorer)).toMatch(/^(?!.*n1 (and n2 )?crash).*n2 (crashes|is down)/);
   await editor.act({crash: 'n1'});
   expect(await read(explorer)).toMatch(/^n1 and n2 crash(?!.*restarts)/);

@@ -63,7 +63,7 @@
   @media (max-width: 899px) {
     .run { flex: 1 0 auto; padding: 4px 8px 0; border-top: 1px solid var(--line); }
     /* A picture takes the height that it needs, so that nothing scrolls inside it. */
-    .run :global(.frame:not(.filling) > .picture) { height: auto; min-height: 300px; }
+    .run :global(.frame:not(.filling) > .picture) { height: auto; min-height: 360px; }
     .run :global(:is(.sheet, .flow)) { flex: 1 0 auto; display: grid; container-type: inline-size; }
     .run :global(:is(.sheet, .flow) > .content) { height: auto; }
   }
