@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "sim/base/text.h"
 
@@ -32,6 +33,15 @@ std::optional<Value> written(const Operation& op, Verb verb) {
   return std::nullopt;
 }
 
+// The value that an operation has found in a register or key, if it tells.
+std::optional<Value> observed(const Operation& op) {
+  const Verb verb = verb_of(op.f);
+  if (op.outcome != Outcome::Ok) return std::nullopt;
+  if (verb == Verb::Read) return plain(op.result);
+  if (verb == Verb::Cas && written(op, verb)) return plain(op.argument.items()[0]);
+  return std::nullopt;
+}
+
 Proof proof_of(Claim claim, std::string words = "", std::vector<uint32_t> witnesses = {}) {
   return {claim.text(), std::move(words), std::move(witnesses), std::move(claim)};
 }
@@ -43,6 +53,7 @@ class Prover {
 
   std::optional<Proof> stale_read(const Value& initial);
   std::optional<Proof> taken_element() const;
+  std::vector<uint32_t> conflicts() const;
 
  private:
   // What is known of a value other than the one that was read.
@@ -202,7 +213,59 @@ std::optional<Proof> Prover::taken_element() const {
                   {taken.back()});
 }
 
+std::vector<uint32_t> Prover::conflicts() const {
+  const auto last = [&](const auto& is_wanted) {
+    uint32_t out = kNone;
+    for (const Operation& op : history_.operations) {
+      if (&op != &failing_ && concerns(op) && is_wanted(op)) out = index_of(op);
+    }
+    return out;
+  };
+  const auto writer_of = [&](const std::optional<Value>& value) {
+    return last([&](const Operation& op) { return value && written(op, verb_of(op.f)) == value; });
+  };
+  if (failing_.outcome == Outcome::Failed || failing_.result.is_false()) {
+    Operation applied = failing_;
+    applied.result = Value();
+    const std::optional<Value> stored = written(applied, verb_of(applied.f));
+    const uint32_t proof_of_effect = last([&](const Operation& op) {
+      return stored && op.complete > failing_.invoke && observed(op) == stored;
+    });
+    if (proof_of_effect != kNone) return {proof_of_effect};
+  }
+  const std::optional<Value> value = observed(failing_);
+  const uint32_t source = writer_of(value);
+  const auto is_since_source = [&](const Operation& op) {
+    return op.complete < failing_.complete && (source == kNone || op.complete > at(source).invoke);
+  };
+  const uint32_t update = last([&](const Operation& op) {
+    const Verb verb = verb_of(op.f);
+    return is_since_source(op) && index_of(op) != source && verb != Verb::Read &&
+           !op.result.is_false();
+  });
+  const uint32_t reader = last([&](const Operation& op) {
+    const bool is_outdated = update != kNone && over(at(update)) && op.complete < at(update).invoke;
+    return is_since_source(op) && over(op) && !is_outdated && observed(op) && observed(op) != value;
+  });
+  std::set<uint32_t> out{source, update, reader};
+  if (reader != kNone) out.insert(writer_of(observed(at(reader))));
+  // Only an earlier read shows that an unacknowledged write had already taken effect.
+  if (source != kNone && !over(at(source))) {
+    const uint32_t newer = std::min(update, reader);
+    out.insert(last([&](const Operation& op) {
+      return over(op) && observed(op) == value &&
+             (newer == kNone || op.complete < at(newer).invoke);
+    }));
+  }
+  out.erase(kNone);
+  return {out.begin(), out.end()};
+}
+
 }  // namespace
+
+std::vector<uint32_t> conflicting_operations(const History& history, uint32_t failing) {
+  return Prover(history, failing).conflicts();
+}
 
 std::string completed_read_text(const std::string& client, const Operation& read) {
   const std::string key = (read.key.is_int() ? "k" : "") + brief(read.key) + " = ";

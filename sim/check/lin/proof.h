@@ -28,4 +28,8 @@ std::string completed_read_text(const std::string& client, const Operation& read
 std::optional<Proof> prove(const History& history, Model model, const Value& initial,
                            uint32_t failing);
 
+// For an answer without a proof: the write of the value that it observed, and the latest operations
+// since then that wrote or read another one. For a refused or failed write: a read of its value.
+std::vector<uint32_t> conflicting_operations(const History& history, uint32_t failing);
+
 }  // namespace ordain::check::lin

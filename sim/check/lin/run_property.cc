@@ -28,39 +28,6 @@ OnlineChecker::OperationId id_of(const OpRecord& record) {
   return id_of(record.client, record.op.number);
 }
 
-// Explains the history's last response by the few operations that contradict it, if there are any.
-std::optional<Proof> prove_last_response(History history, const OnlineOptions& options) {
-  uint32_t last = 0;
-  for (uint32_t i = 0; i < history.operations.size(); ++i) {
-    const Operation& op = history.operations[i];
-    history.names[op.process] = ordain::name_of(NodeId(static_cast<uint32_t>(op.process)));
-    if (op.complete == history.events - 1) last = i;
-  }
-  return prove(history, options.model, options.initial, last);
-}
-
-// Returns each operation's completion, or its invocation if it has none.
-std::vector<uint64_t> events_of_proof(const Proof& proof, const History& history,
-                                      const std::vector<OpRecord>& records) {
-  std::vector<uint64_t> out;
-  for (const uint32_t witness : proof.witnesses) {
-    const Operation& op = history.operations[witness];
-    out.push_back(records[op.outcome == Outcome::Ok ? op.complete : op.invoke].event);
-  }
-  if (!out.empty()) out.push_back(records.back().event);
-  return out;
-}
-
-Violation violation_at(const OpRecord& at, std::string_view property, std::string why,
-                       std::vector<uint64_t> witnesses, Claim claim = {}) {
-  Violation out{std::string(property), std::move(why), at.event, at.time, at.client};
-  out.witnesses = std::move(witnesses);
-  out.claim = std::move(claim);
-  const NamedCall* call = named_call(at.op);
-  if (call != nullptr && call->is_answered) out.claim.server = call->servers.back();
-  return out;
-}
-
 Options search_options(const OnlineOptions& online, uint64_t steps) {
   Options out;
   out.model = online.model;
@@ -104,18 +71,12 @@ void RunProperty::on_operation(const OpRecord& record, ordain::Report& report) {
   if (DeferredCheck* deferred = DeferredCheck::current()) return deferred->note_event();
   const OnlineChecker::OperationId id = id_of(record);
   const Said said = said_by(record);
+  const bool was_ok = checker_.ok();
   switch (said.phase) {
     case OpPhase::invoke:
       return checker_.invoke(id, record.client.value, said.f, said.key, said.value);
     case OpPhase::ok:
-      if (checker_.ok() && !checker_.complete(id, said.value)) {
-        const History history = recorded();
-        const std::optional<Proof> proof = prove_last_response(history, options_);
-        if (!proof) break;
-        report.add(violation_at(record, name(), proof->claim,
-                                events_of_proof(*proof, history, heard_), proof->parts),
-                   said.f);
-      }
+      if (was_ok) checker_.complete(id, said.value);
       break;
     case OpPhase::failed:
       checker_.fail(id);
@@ -128,13 +89,36 @@ void RunProperty::on_operation(const OpRecord& record, ordain::Report& report) {
     report.undecided(
         name(),
         "the search budget ran out: the concurrent operations have too many possible orders");
-  if (!checker_.ok()) violated(report, checker_.violation(), record);
+  if (checker_.ok() || !was_ok) return;
+  const History history = recorded();
+  const auto is_of_record = [&](const Operation& op) { return id_of(heard_[op.invoke]) == id; };
+  const auto failing =
+      std::find_if(history.operations.rbegin(), history.operations.rend(), is_of_record);
+  violated(report, checker_.violation(), record, history,
+           static_cast<uint32_t>(history.operations.rend() - failing - 1));
 }
 
-// The function tells kinds of failure apart.
+// A proof replaces the checker's reason `why`. The function tells kinds of failure apart.
 void RunProperty::violated(ordain::Report& report, std::string why, const OpRecord& at,
-                           std::vector<uint64_t> witnesses) const {
-  report.add(violation_at(at, name(), std::move(why), std::move(witnesses)), said_by(at).f);
+                           History history, uint32_t failing) const {
+  for (const Operation& op : history.operations)
+    history.names[op.process] = ordain::name_of(NodeId(static_cast<uint32_t>(op.process)));
+  Violation out{std::string(name()), std::move(why), at.event, at.time, at.client};
+  const std::optional<Proof> proof = history.operations[failing].outcome == Outcome::Ok
+                                         ? prove(history, options_.model, options_.initial, failing)
+                                         : std::nullopt;
+  if (proof) {
+    out.reason = proof->claim;
+    out.claim = proof->parts;
+  }
+  for (const uint32_t i : proof ? proof->witnesses : conflicting_operations(history, failing)) {
+    const Operation& op = history.operations[i];
+    out.witnesses.push_back(heard_[op.outcome == Outcome::Ok ? op.complete : op.invoke].event);
+  }
+  out.witnesses.push_back(at.event);
+  const NamedCall* call = named_call(at.op);
+  if (call != nullptr && call->is_answered) out.claim.server = call->servers.back();
+  report.add(std::move(out), said_by(at).f);
 }
 
 // What was heard, as one history; an event's position is its place in heard_.
@@ -215,7 +199,8 @@ void RunProperty::finish(ordain::Report& report) {
   if (judged.verdict == Verdict::Linearizable) return;
   const Explanation why = explain(history, options, judged);
   const Operation& failing = history.operations[why.failing];
-  violated(report, refusal_in(options_.model, failing, why.state), heard_[failing.complete]);
+  violated(report, refusal_in(options_.model, failing, why.state), heard_[failing.complete],
+           history, why.failing);
 }
 
 }  // namespace ordain::check::lin

@@ -48,8 +48,8 @@ class RunProperty : public Property {
  private:
   History recorded() const;
   bool executions_explain(const History& history) const;
-  void violated(ordain::Report& report, std::string why, const OpRecord& at,
-                std::vector<uint64_t> witnesses = {}) const;
+  void violated(ordain::Report& report, std::string why, const OpRecord& at, History history,
+                uint32_t failing) const;
 
   OnlineOptions options_;
   OnlineChecker checker_;

@@ -20,7 +20,9 @@ namespace ordain::shrinking {
 namespace {
 
 constexpr size_t kMostCheckedEvents = 50'000;
-constexpr size_t kWitnessBudget = 500'000;  // events given to copies of the property
+// Copies of the property get at most as many events as this many runs have. A short run counts as a
+// longer one, because a property that needs every event takes quadratic work.
+constexpr uint64_t kBudgetInRuns = 4, kShortestRun = 10'000;
 
 struct Witnesses {
   std::vector<uint64_t> events{};
@@ -44,14 +46,15 @@ class WitnessSearch {
     Events kept;
     for (const TraceEvent& event : events_) kept.push_back(&event);
     if (!violates(kept)) return {};
-    size_t work = 0;
+    const uint64_t budget = kBudgetInRuns * std::max(violation_.event, kShortestRun);
+    uint64_t work = 0;
     for (size_t chunk = kept.size(); chunk > 0; chunk = chunk == 1 ? 0 : (chunk + 1) / 2) {
       for (size_t end = kept.size(); end > 0; end -= std::min(end, chunk)) {
         Events rest = kept;
         const auto last = rest.begin() + static_cast<ptrdiff_t>(end);
         rest.erase(last - static_cast<ptrdiff_t>(std::min(end, chunk)), last);
         work += rest.size();
-        if (work > kWitnessBudget) return {};
+        if (work > budget) return {};
         if (violates(rest)) kept = std::move(rest);
       }
     }

@@ -1,4 +1,5 @@
-// Finds the witnesses of a violation whose property names none. A property sees only facts,
+// Finds the witnesses of a violation whose property names none. A checker of histories names its
+// own, because each of its checks may cost as much as the run. A property sees only facts,
 // operations, crashes and restarts, so delta debugging on those events finds a minimal set from
 // which a fresh copy of the property reports the same violation with the same reason.
 //

@@ -30,6 +30,41 @@ struct LockCheckedAtEnd : PropertyOf<LockCheckedAtEnd, RunProperty> {
   }
 };
 
+struct CheckedRegister : PropertyOf<CheckedRegister, RunProperty> {
+  using PropertyOf::PropertyOf;
+  Said said_by(const OpRecord& record) const override {
+    return {record.op.phase, std::string(enum_name(record.op.function)), {}, record.op.value};
+  }
+};
+
+// No write is acknowledged, so there is no short proof.
+TEST(RunProperty, NamesTheWritesAndReadsThatContradictAStaleRead) {
+  for (const OnlineOptions& options : {OnlineOptions{}, {.steps_at_first = 0, .steps_each = 0}}) {
+    CheckedRegister property(options);
+    ordain::Report report;
+    OpRecord record;
+    record.client = NodeId(0);
+    const auto perform = [&](Function function, int64_t value, OpPhase end) {
+      ++record.op.number;
+      record.op.function = function;
+      record.op.value = value;
+      for (const OpPhase phase : {OpPhase::invoke, end}) {
+        record.op.phase = phase;
+        ++record.event;
+        property.on_operation(record, report);
+      }
+    };
+    for (const int64_t value : {1, 2, 3}) {
+      perform(Function::write, value, OpPhase::indeterminate);
+      perform(Function::read, value, OpPhase::ok);
+    }
+    perform(Function::read, 2, OpPhase::ok);
+    property.finish(report);
+    ASSERT_EQ(report.violations().size(), 1U);
+    EXPECT_EQ(report.violations()[0].witnesses, (std::vector<uint64_t>{5, 8, 9, 12, 14}));
+  }
+}
+
 TEST(FinalSearch, DescribesALockInWords) {
   LockCheckedAtEnd property;
   ordain::Report report;
@@ -120,7 +155,7 @@ TEST(OnlineLinearizability, AViolationThatIsFoundAtTheEndStandsWhereItHappened) 
   EXPECT_EQ(found.event, at);
   EXPECT_EQ(found.node, NodeId(2));
   EXPECT_EQ(found.fingerprint, few.report.violations()[0].fingerprint);
-  EXPECT_TRUE(found.reason.starts_with("c2 read k0 = 7, but")) << found.reason;
+  EXPECT_EQ(found.reason, "c2 read k0 = 7, which no client had written");
 }
 
 TEST(OnlineLinearizability, AStaleReadIsExplainedByTheWriteThatPrecedesIt) {
