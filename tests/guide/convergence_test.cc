@@ -247,9 +247,10 @@ TEST(HistoryChecks, WriteSkewViolatesOnlySerializability) {
   ASSERT_EQ(violations.size(), 1U);
   EXPECT_EQ(violations[0].property, "serializable");
   EXPECT_EQ(violations[0].witnesses.size(), 4U);
-  EXPECT_TRUE(violations[0].reason.starts_with("2 transactions of c1, c2 form a dependency cycle"));
-  EXPECT_NE(violations[0].reason.find(", c2: txn [[:r "), std::string::npos)
-      << violations[0].reason;
+  EXPECT_EQ(violations[0].claim.text(), "the transactions show the anomaly G2-item");
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "c2's txn read k", violations[0].reason);
+  for (const char* other_name : {"T0", "line", "history.edn", "[[:r"})
+    EXPECT_PRED_FORMAT2(testing::IsNotSubstring, other_name, violations[0].reason);
   EXPECT_EQ(api::explore(registry, skewed).status, api::Status::failed);
   EXPECT_THROW(store("serialisible"), InputError);
 }

@@ -40,22 +40,6 @@ verdict::Judgement judge_within_run(verdict::CheckRequest request) {
   return verdict::judge(request);
 }
 
-// A run has no history file. So the reason is the checker's claim if that states a contradiction,
-// and otherwise quotes the operations whose lines it cites.
-std::string reason_without_file(const verdict::Ruling& ruling, const check::History& history) {
-  constexpr size_t kMostQuoted = 8, kLongestQuote = 200;
-  if (!ruling.claim.contradiction.empty() || ruling.claim.lost > 0) return ruling.claim.text();
-  if (ruling.operations.empty()) return ruling.reason;
-  std::string out = ruling.claim.text();
-  out += (out.empty() ? "" : "\n") + ruling.reason + " `run --history history.edn` writes it.";
-  for (size_t i = 0; i < std::min(ruling.operations.size(), kMostQuoted); ++i) {
-    const uint32_t index = ruling.operations[i];
-    out += "\nline " + std::to_string(history.operations[index].line) + ", " +
-           shortened(history.describe(index), kLongestQuote);
-  }
-  return out;
-}
-
 // Writes the history as `run --history` does and reads it as `check` does, so the verdicts agree.
 class HistoryCheck final : public PropertyOf<HistoryCheck> {
  public:
@@ -111,7 +95,9 @@ class HistoryCheck final : public PropertyOf<HistoryCheck> {
                       !is_excused);
     if (is_excused) return;
     verdict::Ruling ruling = verdict::cluster_consistency(judged);
-    ruling.reason = reason_without_file(ruling, judged.history);
+    if (!ruling.claim.contradiction.empty() || ruling.claim.lost > 0)
+      ruling.reason = ruling.claim.text();
+    if (!judged.findings.empty()) ruling.claim = {judged.findings.front().brief()};
     recording.report(ruling, name(), report);
   }
 
@@ -134,6 +120,7 @@ void add_history_check(Protocol& protocol, const std::string& property, const st
   settings->request.property = property;
   settings->checks_isolation = verdict::is_isolation_property(property);
   settings->request.model = model;
+  settings->request.is_of_run = true;
   settings->history.stores.emplace_back().initial =
       protocol.initial ? check::Value(*protocol.initial) : check::Value();
   protocol.registration.note_own_property(settings->name);

@@ -42,6 +42,7 @@ struct Finding {
   std::string name() const {
     return std::string(anomaly_name(kind)) + std::string(order_suffix(order));
   }
+  std::string brief() const { return "the transactions show the anomaly " + name(); }
 };
 
 // Keeps the first few of each kind, and counts all.

@@ -105,6 +105,7 @@ void StrictSerializable::finish(Report& report) {
     Violation violation{std::string(name()), found.explanation, at.event, at.time, at.client};
     for (const uint32_t t : found.transactions)
       violation.witnesses.push_back(heard_[t].record.event);
+    violation.claim.observation = found.brief();
     report.add(std::move(violation));
   } catch (const InputError& error) {
     std::vector<TimedTransaction> history;
@@ -118,8 +119,11 @@ void StrictSerializable::finish(Report& report) {
     if (!has_order) return report.undecided(name(), error.what());
     if (*has_order) return;
     const OpRecord& at = heard_.back().record;
-    report.violated(name(), "no serial order of the transactions explains what they read", at.event,
-                    at.time, at.client);
+    Violation violation{std::string(name()),
+                        "no serial order of the transactions explains what they read", at.event,
+                        at.time, at.client};
+    violation.witnesses = {at.event};
+    report.add(std::move(violation));
   }
 }
 

@@ -100,6 +100,19 @@ void doubt_dirty_writes(const Transactions& transactions, Result& result, Judgem
   out.anomalies.push_back({"undecided", {}, std::move(sign)});
 }
 
+// Returns "c2's txn", with the time of its step if c2 has several.
+std::string name_in_run(const History& history, uint32_t transaction) {
+  const Operation& op = history.operations[transaction];
+  const std::string client = history.client(op.process);
+  const auto is_other = [&](const Operation& other) {
+    return &other != &op && history.client(other.process) == client;
+  };
+  if (std::none_of(history.operations.begin(), history.operations.end(), is_other))
+    return client + "'s txn";
+  return client + "'s txn at " +
+         format_seconds(op.outcome == Outcome::Indeterminate ? op.invoke_time : op.complete_time);
+}
+
 ModelVerdict decide_model(const Judgement& judged, const ConsistencyModel& model) {
   ModelVerdict out{Answer::Violated, std::string(model.name)};
   if (answer_at(judged, model.weaker) == Answer::Violated) {
@@ -179,6 +192,10 @@ Judgement judge_isolation(const CheckRequest& request, check::History history) {
     out.history.initial = check::initial_state_of_transactions(out.history);
     transactions = check::isolation::import_transactions(out.history);
   }
+  if (request.is_of_run) {
+    transactions.key_prefix = "k";
+    transactions.custom_name = [&](uint32_t t) { return name_in_run(out.history, t); };
+  }
   check::isolation::Options options;
   options.order_steps = request.max_steps;
   options.cycle_steps = std::min(options.cycle_steps, request.max_steps);
@@ -206,6 +223,7 @@ Judgement judge_isolation(const CheckRequest& request, check::History history) {
     if (out.answer == Answer::Unknown)
       out.anomalies.push_back({"undecided", {}, verdict.why_unknown});
   }
+  transactions.custom_name = nullptr;
   out.transactions = std::move(transactions);
   return out;
 }

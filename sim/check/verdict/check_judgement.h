@@ -35,6 +35,7 @@ struct CheckRequest {
   check::Responses responses = check::Responses::Recognised;
   bool negative_balances = false;
   RunTasks run_tasks = nullptr;  // null: `jobs` is ignored
+  bool is_of_run = false;  // `text` is in no file, so findings name things as the run's steps do
 };
 
 enum class Answer : uint8_t { Holds, Violated, Unknown };

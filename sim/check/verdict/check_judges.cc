@@ -325,6 +325,9 @@ std::vector<std::string> property_names() {
 Judgement judge_as_read(const CheckRequest& request, History history) {
   check::refuse_unsupported_workload(history);
   apply_initial_options(request, history);
+  if (request.is_of_run) {
+    for (Operation& op : history.operations) op.line = 0;
+  }
   const bool transactions =
       request.format == check::Format::PlumeText || check::isolation::holds_transactions(history);
   if (request.property.empty() ? transactions : is_isolation_property(request.property))

@@ -281,8 +281,11 @@ Ruling cluster_consistency(const Judgement& judged) {
     times.push_back(judged.history.client(op.process) + "'s " + invocation_text(op) + " ran from " +
                     format_seconds(op.invoke_time) + " to " + format_seconds(op.complete_time));
   }
-  if (!times.empty() && !has_proof) out.reason += "\n(" + join(times, ";\n") + ")";
-  if (!out.operations.empty()) out.reason += "\nLine numbers refer to this run's history.edn.";
+  const bool has_file = !out.operations.empty() && judged.history.operations[0].line != 0;
+  const bool names_have_times = !has_file && !judged.findings.empty();
+  if (!times.empty() && !has_proof && !names_have_times)
+    out.reason += "\n(" + join(times, ";\n") + ")";
+  if (has_file) out.reason += "\nLine numbers refer to this run's history.edn.";
   return out;
 }
 

@@ -56,9 +56,9 @@ void check_repeated_elements(Judgement& out) {
     if (verb_of(op.f) != Verb::Read) continue;
     const std::optional<Value> element = repeated_element(op.result);
     if (!element) continue;
-    const std::string finding = shortened(out.history.describe(i), 200) + " (line " +
-                                std::to_string(op.line) + ") contains " +
-                                shortened(element->edn(), 60) + " twice";
+    const std::string finding = shortened(out.history.describe(i), 200) +
+                                (op.line == 0 ? "" : " (line " + std::to_string(op.line) + ")") +
+                                " contains " + shortened(element->edn(), 60) + " twice";
     if (out.property == "workload") {
       out.history.notes.push_back(finding + "; the workload " + out.model +
                                   " tolerates this duplicate");

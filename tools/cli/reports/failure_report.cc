@@ -19,7 +19,13 @@ Blocks violated_rows(const Violation& found, const std::string& where, const Num
   const Violation& violation = steps.empty() ? found : steps.violation;
   std::string reason = violation.reason;
   if (is_undecided_label(violation)) return rows_under("undecided", {where, reason});
-  if (steps.of_programs) reason.replace(0, reason.find('\n'), steps.headline);
+  // The steps end with the reason, so a claim that only sums it up stands for it here.
+  const Claim& claim = violation.claim;
+  if (steps.of_programs) {
+    reason.replace(0, reason.find('\n'), steps.headline);
+  } else if (!steps.empty() && !claim.observation.empty() && claim.contradiction.empty()) {
+    reason = claim.observation;
+  }
   return Row{.label = "violated", .text = " " + where, .subject = violation.property} +
          row("", reason) + row("needs", steps.needs ? steps.needs->text() : "") +
          row("shrinking", steps.original_loss);
