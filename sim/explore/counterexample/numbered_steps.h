@@ -74,6 +74,7 @@ struct NumberedStep {
   // The short form: the headline with only its key fields, and the reports that say what the step
   // means. These can also have the kinds "late" and "state".
   std::string summary{};
+  std::string one_line{};  // if `summary` is too long for a line: with only the fields that fit
   std::vector<StepReport> key_reports{};
   std::vector<std::string> servers{};  // of the operation that it completes (NamedCall::servers)
   std::string gist{};              // the sentence that can stand for the whole step, if it has one

@@ -166,6 +166,18 @@ void rate_mutant_steps(const ViolationFocus& focus, std::vector<TracedStep>& ste
   }
 }
 
+// If a goal waits for a client whose last operation has ended without success, that step decides.
+void rate_giving_up(NodeId client, std::vector<TracedStep>& steps) {
+  for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
+    for (auto event = step->effects.rbegin(); event != step->effects.rend(); ++event) {
+      if (event->kind != EventKind::operation || event->node != client) continue;
+      if (is_completion(*event) && event->op.phase != OpPhase::ok)
+        step->raise_to(Relevance::witness);
+      return;
+    }
+  }
+}
+
 // Returns the report in `step` that can have triggered the fault, or null.
 const TraceEvent* trigger_in(const TracedStep& step, const TraceEvent& fault,
                              const Groups& groups) {
@@ -221,6 +233,7 @@ void rate_related_steps(const Violation& violation, const GroupSpec& group,
   const ViolationFocus focus(violation, group, steps);
   rate_mutant_steps(focus, steps);
   rate_related_events(focus, steps);
+  rate_giving_up(violation.subject.node, steps);
 }
 
 void rate_prerequisites(const Groups& groups, std::vector<TracedStep>& steps) {

@@ -66,14 +66,15 @@ std::string Standstill::down_text() const {
   return parts.empty() ? "no server" : join(parts, "; ");
 }
 
-// A client is stuck if it has tried throughout the second half of the phase without a success.
-std::string Standstill::stuck_text(Time middle) const {
+// A client is stuck if it has tried throughout the second half of the phase without a success, or
+// if it is the one that the property waits for, which comes first.
+std::string Standstill::stuck_text(Time middle, NodeId awaited) const {
   constexpr size_t kMostNamed = 2, kLongestRequest = 60;
   std::map<uint64_t, const Waiting*> stuck;  // by event
   for (const auto& [node, client] : waiting_) {
-    if (!down_.contains(node) && client.first.time < middle &&
-        (client.open > 0 || client.latest >= middle))
-      stuck[client.first.number] = &client;
+    const bool tries = client.first.time < middle && (client.open > 0 || client.latest >= middle);
+    if (!down_.contains(node) && (tries || node == awaited))
+      stuck[node == awaited ? 0 : client.first.number + 1] = &client;
   }
   std::vector<std::string> parts;
   for (const auto& [number, client] : stuck) {
@@ -89,6 +90,8 @@ std::string Standstill::stuck_text(Time middle) const {
         names_.node(first.node) + "'s " + shortened(single_line(request), kLongestRequest) +
         " since " + format_seconds(first.time.ns) +
         (client->operations > 1 ? ", and " + count(client->operations - 1, "later request") : ""));
+    if (client->open == 0 && client->latest < middle)
+      parts.back() += ", given up at " + format_seconds(client->latest.ns);
   }
   return join(parts, "; ");
 }
@@ -139,7 +142,7 @@ std::vector<StepReport> Standstill::reports(const Violation& violation) const {
   if (!healed_ || violation.kind != ViolationKind::liveness) return {};
   const Time middle = *healed_ + (violation.time - *healed_) / 2;
   std::vector<StepReport> out{{"down", down_text()}};
-  if (std::string stuck = stuck_text(middle); !stuck.empty())
+  if (std::string stuck = stuck_text(middle, violation.subject.node); !stuck.empty())
     out.push_back({"stuck", std::move(stuck)});
   out.push_back({"repeats", repeats_text(middle)});
   return out;

@@ -47,7 +47,7 @@ class Standstill {
   void take_operation(const TraceEvent& event);
   void take_input(const TraceEvent& event, const std::string& name);
   std::string down_text() const;
-  std::string stuck_text(Time middle) const;
+  std::string stuck_text(Time middle, NodeId awaited) const;
   std::string recurring_text(EventKind kind, Time middle) const;
   std::string repeats_text(Time middle) const;
 

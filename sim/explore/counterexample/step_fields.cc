@@ -53,11 +53,12 @@ std::string join_best(const std::vector<ScoredText>& parts, std::string_view sep
 
 // An enumerator may stand for no value too.
 bool is_blank_value(ValueRef value) {
-  return value.is_blank() || (value.is(ValueKind::text) && value.escaped() == "none");
+  return (value.is_blank() && says_nothing(value)) ||
+         (value.is(ValueKind::text) && value.escaped() == "none");
 }
 
 bool is_zero_or_false(ValueRef value) {
-  return value.is_blank() && (value.is(ValueKind::number) || value.is(ValueKind::boolean));
+  return says_nothing(value) && (value.is(ValueKind::number) || value.is(ValueKind::boolean));
 }
 
 std::vector<ValueRef> members_of_record(ValueRef value) {
@@ -315,15 +316,19 @@ std::string KeyFields::summary_of(const TraceEvent& event) const {
 }
 
 std::string KeyFields::of(const TraceEvent& event, size_t room) const {
-  return text_of(event, room, {});
+  return text_of(event, room, {}, false);
 }
 
 std::string KeyFields::with_evidence(const TraceEvent& event, size_t room) const {
-  return text_of(event, room, evidence_);
+  return text_of(event, room, evidence_, false);
 }
 
-std::string KeyFields::text_of(const TraceEvent& event, size_t room,
-                               const Evidence& evidence) const {
+std::string KeyFields::within(const TraceEvent& event, size_t room) const {
+  return text_of(event, room, evidence_, true);
+}
+
+std::string KeyFields::text_of(const TraceEvent& event, size_t room, const Evidence& evidence,
+                               bool must_fit) const {
   const ValueTree tree = tree_of(event);
   const std::string type = type_of_event(event);
   const std::string sender = event.peer.valid() ? names_.node(event.peer) : "";
@@ -347,13 +352,15 @@ std::string KeyFields::text_of(const TraceEvent& event, size_t room,
       return single_line(key + "=" +
                          value_text(type, field, std::max(kShortValue, longest), evidence));
     };
-    // The first field usually identifies the message, and a flag or a list gives its outcome.
+    // A flag or a list gives a message's outcome, and a record mostly identifies a request.
     const bool is_outcome = !field.is(ValueKind::number) && !field.is(ValueFormat::time) &&
                             !field.is(ValueKind::record) && (differs || !is_blank);
-    const int score = (parts.empty() ? 4 : 0) + (differs ? 2 : 0) + (is_blank ? 0 : 2) +
-                      (is_outcome || is_data ? 3 : 0) - (repeats ? 1 : 0);
+    const int score = (evidence.likeness(field) > 0 ? 4 : 0) + (differs ? 2 : 0) +
+                      (is_blank ? 0 : 2) + (is_outcome || is_data ? 3 : 0) -
+                      (repeats || field.is(ValueKind::record) ? 1 : 0);
     const bool is_required = differs || !is_blank || evidence.likeness(field) > 0;
-    parts.push_back({text_in(room / 2), score, text_in(room), is_required});
+    if (must_fit && !is_required) continue;
+    parts.push_back({text_in(room / 2), score, text_in(room), is_required && !must_fit});
   }
   constexpr size_t kLongestFields = 400;
   return shortened_values(join_best(parts, " ", room), kLongestFields);

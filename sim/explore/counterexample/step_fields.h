@@ -35,6 +35,8 @@ class KeyFields {
   std::string of(const TraceEvent& event, size_t room) const;
   // The same, but with each nested field that has the name or the value of one in the evidence.
   std::string with_evidence(const TraceEvent& event, size_t room) const;
+  // The same, but it omits the fields that bear least on the failure until the rest fits.
+  std::string within(const TraceEvent& event, size_t room) const;
 
  private:
   struct Evidence {
@@ -45,7 +47,8 @@ class KeyFields {
 
   ValueTree tree_of(const TraceEvent& event) const;
   bool varies(const std::string& type, const std::string& path) const;
-  std::string text_of(const TraceEvent& event, size_t room, const Evidence& evidence) const;
+  std::string text_of(const TraceEvent& event, size_t room, const Evidence& evidence,
+                      bool must_fit) const;
   std::string value_text(const std::string& type, ValueRef field, size_t room,
                          const Evidence& evidence) const;
 

@@ -78,6 +78,8 @@ class StepSummariser {
         out.summary += " on " + out.message + " from " + names_.node(step.trigger.peer);
       }
       reports.erase(reports.begin());
+    } else if (kind == EventKind::deliver && out.summary.size() > kSummaryWidth) {
+      out.one_line = one_line_of(step, out);
     }
     const bool is_summarised =
         kind == EventKind::deliver && !out.highlighted && !fields_.summary_of(step.trigger).empty();
@@ -203,6 +205,14 @@ class StepSummariser {
                                    ? fields_.with_evidence(step.trigger, room)
                                    : fields_.of(step.trigger, room);
     return fields.empty() ? worded.text : worded.text + ": " + fields;
+  }
+
+  std::string one_line_of(const TracedStep& step, const NumberedStep& worded) const {
+    const std::string_view more = " ...";
+    const size_t used = worded.text.size() + 2 + more.size();
+    if (used >= kSummaryWidth || !fields_.summary_of(step.trigger).empty()) return "";
+    const std::string fields = fields_.within(step.trigger, kSummaryWidth - used);
+    return fields.empty() ? "" : (worded.text + ": " + fields).append(more);
   }
 
   // Returns the step's witnesses, and then as many sentences as fill two lines. Facts without a

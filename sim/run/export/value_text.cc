@@ -128,9 +128,10 @@ std::string shortened_values(std::string text, size_t most) {
 }
 
 bool says_nothing(ValueRef value) {
-  if (!value.is(ValueKind::record)) return value.is_blank();
+  if (!value.is(ValueKind::record)) return value.is_blank() && !value.is(ValueFormat::key);
   const std::vector<ValueRef> members = value.items();
-  return std::all_of(members.begin(), members.end(), says_nothing);
+  return std::all_of(members.begin(), members.end(),
+                     [](ValueRef member) { return member.is_blank() || says_nothing(member); });
 }
 
 bool is_set_of_words(ValueRef value) {

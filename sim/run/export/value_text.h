@@ -27,7 +27,8 @@ std::string print_fields(ValueRef value, size_t limit = std::string::npos,
 // the brackets that are open: "{term=1 vote={round=2 ...}}".
 std::string shortened_values(std::string text, size_t most);
 
-// Returns whether the value is blank, or a record of such values.
+// Returns whether the value is blank, or a record of such values. A key of 0 is a key like any
+// other, unless the rest of its record is blank too.
 bool says_nothing(ValueRef value);
 bool is_set_of_words(ValueRef value);
 bool is_long_number(ValueRef value);  // of 16 digits or more

@@ -47,6 +47,16 @@ struct Waitlist {
   std::vector<Booking> bookings;
   BOOST_DESCRIBE_CLASS(Waitlist, (), (bookings), (), ())
 };
+struct Claimed {
+  uint64_t key = 0, price = 0;
+  BOOST_DESCRIBE_CLASS(Claimed, (), (key, price), (), ())
+};
+struct Fate {
+  Seat call;
+  Claimed what;
+  bool is_sold = false;
+  BOOST_DESCRIBE_CLASS(Fate, (), (call, what, is_sold), (), ())
+};
 
 }  // namespace ticketing
 
@@ -108,6 +118,18 @@ TEST(KeyFields, KeepTheNestedFieldOfTheEvidence) {
   list.payload = Payload::make(ticketing::Waitlist{{{{1, 33, 1}}, {{2, 44, 2}}, {{3, 55, 3}}}});
   EXPECT_EQ(fields.of(list, 20), "bookings=[3 items]");
   EXPECT_EQ(fields.with_evidence(list, 20), "bookings=[{department=44 ...} and 2 more]");
+}
+
+TEST(KeyFields, KeepTheOutcomeAndAKeyOfZero) {
+  const Names names = ticket_office();
+  KeyFields fields(names, false);
+  TraceEvent fate = offer_of_position(0);
+  for (const uint64_t turn : {1, 2}) {
+    fate.payload = Payload::make(ticketing::Fate{{0, 0, turn}, {0, 7}, turn == 1});
+    fields.learn(fate);
+  }
+  EXPECT_EQ(fields.of(fate, 80), "call={position=2} what={key=0 price=7} is_sold=false");
+  EXPECT_EQ(fields.within(fate, 20), "is_sold=false");
 }
 
 TEST(ShortenedValues, CloseTheirBrackets) {

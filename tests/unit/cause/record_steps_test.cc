@@ -140,6 +140,33 @@ TEST(RecordSteps, KeepTheSenderOfEarlyEvidence) {
   EXPECT_NE(text.find("sends  Poke to n2"), text.npos) << text;
 }
 
+struct AwaitsThird : PropertyOf<AwaitsThird, NeverForbidden> {
+  PropertyKind kind() const override { return PropertyKind::eventually; }
+  void on_fact(const FactEvent& /*event*/, Report& /*report*/) override {}
+  std::string pending() const override { return "no response"; }
+  GoalSubject pending_subject() const override { return {kThird}; }
+};
+
+TEST(RecordSteps, ShowTheStepInWhichTheAwaitedClientGaveUp) {
+  Puppet::Config script;
+  script.start = [](Puppet& self, Ctx& ctx) {
+    if (self.self == kThird) ctx.operation({.phase = OpPhase::invoke, .number = 1});
+    ctx.set_timer(Timer::first, milliseconds(100));
+  };
+  script.timer = [](Puppet& self, Timer, uint64_t, Ctx& ctx) {
+    if (++self.number == 20 && self.self == kThird)
+      return ctx.operation({.phase = OpPhase::indeterminate, .number = 1});
+    ctx.set_timer(Timer::first, milliseconds(100));
+  };
+  RunSpec spec = test::puppets(std::move(script));
+  spec.duration = seconds(1);
+  spec.liveness.on = true;
+  spec.group().properties = {[] { return std::make_unique<AwaitsThird>(); }};
+  const std::string text = cli::steps_text(steps_of(spec), {});
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "(indeterminate)", text);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "given up at 2.000s", text);
+}
+
 TEST(RecordSteps, ShowAFactOrElseTheStateWithoutDeclarations) {
   const NumberedSteps steps = steps_of(spec_of(counting(1), milliseconds(50)));
   ASSERT_EQ(steps.steps.at(1).key_reports.size(), 1U);

@@ -48,6 +48,24 @@ TEST(StepsText, AShortRunIsCompleteWithALineForMostSteps) {
   EXPECT_NE(text_of(41).find("40 steps omitted"), whole.npos);
 }
 
+TEST(StepsText, AStepOfOneLineNamesItsLateMessageAndItsKeyField) {
+  NumberedSteps steps;
+  while (steps.count < 40) {
+    NumberedStep& step = steps.steps.emplace_back();
+    step.number = ++steps.count;
+    step.message = "Commit";
+    step.summary = std::string(100, 'x');
+    step.one_line = "n2 receives Commit from n1: ok=false ...";
+    step.key_reports = {{"lost", "Ping to n2"}};
+    step.relevance = step.number > 2 ? Relevance::suspect : Relevance::routine;
+  }
+  steps.steps[0].gist = "n2 commits k0";
+  steps.steps[0].key_reports = {{"late", "sent at the start, overtaken"}};
+  const std::string text = steps_text(steps, Palette());
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "n2 commits k0 (on a late Commit)", text);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "ok=false", text);
+}
+
 class StoryTest : public testing::Test {
  protected:
   StoryTest() : names_(3, {}), story_(names_, tell, Palette()) {}

@@ -244,7 +244,7 @@ class StepPrinter {
 // Evidence keeps its trigger.
 void abridge(NumberedStep& step) {
   const bool shows_gist = !step.gist.empty() && !step.is_witness;
-  if (shows_gist) step.summary = step.gist;
+  if (shows_gist) step.summary = step.one_line = step.gist;
   for (StepReport& report : step.key_reports) {
     if (report.kind == "late" && shows_gist) report.text.insert(0, step.message + ", ");
   }
@@ -257,15 +257,20 @@ void abridge(NumberedStep& step) {
 }
 
 // Requires an abridged step. A late or lost message is mentioned if the line has room. A lie keeps
-// its own line.
+// its own line, and so does a late message that the step's line cannot name.
 void reduce_to_one_line(NumberedStep& step, size_t room) {
   if (step.relevance == Relevance::witness) return;
+  if (step.summary.size() > room && !step.one_line.empty()) step.summary = step.one_line;
+  const bool hides_message = step.summary == step.gist;
+  const std::string late = hides_message ? " (on a late " + step.message + ")" : " (late)";
   for (const StepReport& report : std::exchange(step.key_reports, {})) {
-    if (report.kind == "lie") step.key_reports.push_back(report);
-    const std::string remark = report.kind == "late"     ? " (late)"
+    const std::string remark = report.kind == "late"     ? late
                                : report.is_undelivered() ? "; " + report.kind + " " + report.text
                                                          : "";
-    if (step.summary.size() + remark.size() <= room) step.summary += remark;
+    const bool fits = step.summary.size() + remark.size() <= room;
+    if (fits) step.summary += remark;
+    if (report.kind == "lie" || (report.kind == "late" && hides_message && !fits))
+      step.key_reports.push_back(report);
   }
   if (step.summary.size() > room) step.summary = shortened_values(step.summary, room - 3);
 }
