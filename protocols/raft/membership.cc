@@ -77,8 +77,6 @@ ServerSet Server::electorate(const Ctx& ctx) const {
 
 // A new leader goes by what is in its log, though it cannot tell whether it is committed.
 void Server::inherit_configuration(Ctx& ctx) {
-  staging = {};
-  leaving = {};
   if (!ctx.config().broken(Mutant::new_leader_ignores_uncommitted_cfg)) return;
   if (configuration_index > commit_index) adopt_configuration(configuration_index - 1, ctx);
 }

@@ -80,20 +80,25 @@ void Server::ask_voters(const Payload& request, Ctx& ctx) {
   });
 }
 
-// 5.3: next_index starts just after the leader's last entry, match_index at 0. The leader's own log
-// is matched like any other, by its answer to itself once it is durable.
+// 5.3: next_index starts just after the leader's last entry, match_index at 0.
+Leadership Server::new_leadership(const Ctx& ctx) const {
+  Leadership next;
+  next.progress.assign(ctx.servers(), fresh_progress(ctx));
+  next.sent = log.last_index();
+  next.settled_round = settled_round;  // it is set before it is used, but saved digests include it
+  if (ctx.config().broken(Mutant::transfer_stuck)) next.transfer_to = transfer_to;
+  if (ctx.config().broken(Mutant::lazy_leader_init) && !progress.empty()) {
+    next.progress = progress;  // only its indices: an earlier term's rounds would stall replication
+    for (Progress& its : next.progress) its.waiting_for = its.first_round = 0;
+  }
+  return next;
+}
+
+// The leader's own log is matched like any other, by its answer to itself once it is durable.
 void Server::become_leader(Ctx& ctx) {
   role = Role::leader;
   leader = self;
-  round = 0;
-  sent = log.last_index();
-  collecting = false;
-  lease_forfeited = false;
-  if (progress.empty() || !ctx.config().broken(Mutant::lazy_leader_init)) {
-    progress.assign(ctx.servers(), fresh_progress(ctx));
-  } else {  // the mutant keeps the indices; rounds of an earlier term would only stall replication
-    for (Progress& its : progress) its.waiting_for = its.first_round = 0;
-  }
+  static_cast<Leadership&>(*this) = new_leadership(ctx);
   ctx.fact(Elected{current_term, log.last_index(), NodeBits::of(votes)});
   inherit_configuration(ctx);
   for (uint32_t i = 0; i < ctx.servers(); ++i) {  // what it begins with, should it be anything

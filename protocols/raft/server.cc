@@ -5,9 +5,30 @@
 #include "sim/base/quirks/protocols.h"
 
 namespace ordain::raft {
+namespace {
 
-Server::Server(const Config& config, NodeId id) : self(id) {
+template <class Part>
+struct IsIn {
+  template <class Field>
+  using fn = std::is_invocable<decltype(Field::pointer), Part&>;
+};
+
+template <class Part>
+using FieldsIn = boost::mp11::mp_filter_q<IsIn<Part>, FieldsOf<Server>>;
+
+}  // namespace
+
+Server::Server(const Config& config, NodeId id) {
+  self = id;
   machine.application = config.application;
+}
+
+// The usual check that a description is complete accepts no bases, so it is made for each part.
+void Server::encode(Encoder& out) const {
+  static_assert(sizeof(Server) == sizeof(Leadership) + sizeof(ServerState) &&
+                detail::require_every_member<Leadership>(FieldsIn<Leadership>{}) &&
+                detail::require_every_member<ServerState>(FieldsIn<ServerState>{}));
+  for_each_field(*this, detail::EncodeField{out});
 }
 
 // Section 5.1: term, vote and log survive a crash; commit index and state machine are learnt again

@@ -114,18 +114,7 @@ struct Staging {
   BOOST_DESCRIBE_CLASS(Staging, (), (next, servers, round, goal, began), (), ())
 };
 
-struct Server {
-  using Ctx = Context<Server>;
-  using Config = raft::Config;
-  using Messages =
-      std::variant<AppendEntries, AppendEntriesReply, kv::Request, RequestVote, RequestVoteReply,
-                   AdminRequest, TimeoutNow, PreVote, PreVoteReply, ReadIndexRequest,
-                   ReadIndexReply, InstallSnapshot, InstallSnapshotReply>;
-  using Timer = ServerTimer;
-  using Pick = ServerPick;
-  using Area = ServerArea;
-  using Records = std::variant<HardState, Entry, ConfigEntry, Snapshot, Identity>;
-
+struct ServerState {
   // Persistent state; written before anybody can see a change of it.
   uint64_t current_term = 0;
   NodeId voted_for;
@@ -145,9 +134,18 @@ struct Server {
   Duration election_timeout;
   LocalTime heard_at = kNever;     // from a leader, where that matters (Config::notes_contact)
   std::vector<PendingRead> reads;  // in the order in which they came
+  std::vector<NodeId> votes;       // of a candidate; or pre-votes
 
-  // Of candidates, of leaders.
-  std::vector<NodeId> votes;  // or pre-votes
+  // Of a server that recovers.
+  bool recovered = false;
+  uint64_t torn = 0;  // torn entries at the end of the disk's log, to be cut
+  Leftover leftover = Leftover::none;
+  bool halted = false;
+  Halted halt;
+};
+
+// What only a leader has. Each election constructs it anew, so that no term inherits any of it.
+struct Leadership {
   PerServer<Progress> progress;
   uint64_t round = 0;       // of broadcasts in this term
   uint64_t confirming = 0;  // the round that reads wait for; 0: none is under way
@@ -158,13 +156,20 @@ struct Server {
   ServerSet leaving;             // removed servers that may not know it yet
   uint64_t settled_round = 0;    // from this broadcast on they are told that it is committed
   bool lease_forfeited = false;  // in this term
+};
 
-  // Of a server that recovers.
-  bool recovered = false;
-  uint64_t torn = 0;  // torn entries at the end of the disk's log, to be cut
-  Leftover leftover = Leftover::none;
-  bool halted = false;
-  Halted halt;
+// The parts are bases, so that stories and reports see one flat list of fields.
+struct Server : Leadership, ServerState {
+  using Ctx = Context<Server>;
+  using Config = raft::Config;
+  using Messages =
+      std::variant<AppendEntries, AppendEntriesReply, kv::Request, RequestVote, RequestVoteReply,
+                   AdminRequest, TimeoutNow, PreVote, PreVoteReply, ReadIndexRequest,
+                   ReadIndexReply, InstallSnapshot, InstallSnapshotReply>;
+  using Timer = ServerTimer;
+  using Pick = ServerPick;
+  using Area = ServerArea;
+  using Records = std::variant<HardState, Entry, ConfigEntry, Snapshot, Identity>;
 
   BOOST_DESCRIBE_CLASS(Server, (),
                        (current_term, voted_for, log, snapshot, self, role, leader, configuration,
@@ -173,6 +178,7 @@ struct Server {
                         collecting, transfer_to, staging, leaving, settled_round, lease_forfeited,
                         recovered, torn, leftover, halted, halt),
                        (), ())
+  void encode(Encoder& out) const;
 
   Server(const Config& config, NodeId id);
   static Server recover(const Config& config, NodeId id, const Durable& disk);
@@ -196,6 +202,7 @@ struct Server {
   void stand(Ctx& ctx);
   void become_candidate(Cause cause, Ctx& ctx);
   void become_leader(Ctx& ctx);
+  Leadership new_leadership(const Ctx& ctx) const;
   void step_down(StepDown reason, Ctx& ctx);
   void ask_voters(const Payload& request, Ctx& ctx);
   void stop_leading(Ctx& ctx);
