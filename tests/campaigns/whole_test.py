@@ -17,6 +17,8 @@ import running
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 FAULTS = {"faults": [{"every": ["500ms", "2s"], "crash": "any", "for": "100ms"}]}
+# The fewest runs that make a campaign whole. The default would take four times as long.
+WHOLE = "--runs 1000"
 
 
 class Project(unittest.TestCase):
@@ -60,30 +62,33 @@ class SingleScenarios(Project):
         self.assertEqual([each["scenario"] for each in report["single_runs"]],
                          ["scenarios/calm.json", "scenarios/short.json"])
         self.assertEqual([(each["name"], each["runs"]) for each in report["scenarios"]],
-                         [("swarm", 1000), ("swarm_hot", 300)])
-        self.assertEqual(report["runs"], 1300)
+                         [("swarm", 4000), ("swarm_hot", 1200)])
+        self.assertEqual(report["runs"], 5200)
+
+    def test_a_bundled_protocol_keeps_its_own_default_runs(self) -> None:
+        self.assertEqual(self.report(0, "fuzz ping/happy")["runs"], 1000)
 
     def test_an_unexpected_result_has_the_status_of_run(self) -> None:
         for status, keys in [(1, {"expect": {"verdict": "violation"}}),
                              (1, {"config": {"watts": 0}}), (4, {"limits": {"events": 2}})]:
             self.scenario("calm", **keys)
             self.lamp(status, "run scenarios/calm.json", "crashes")
-            text = self.text(status, "fuzz lamp --junit junit.xml", "crashes")
+            text = self.text(status, f"fuzz lamp {WHOLE} --junit junit.xml", "crashes")
             self.assertRegex(text, r"reproduce \S+ run scenarios/calm.json")
             self.assertEqual(self.failed_cases(), ["scenarios/calm.json"])
 
     def test_merge_and_a_resumed_campaign_run_them(self) -> None:
         self.scenario("calm", expect={"verdict": "violation"})
-        self.assertEqual(self.merged(1, "fuzz lamp")["single_runs"][0]["status"], 1)
+        self.assertEqual(self.merged(1, f"fuzz lamp {WHOLE}")["single_runs"][0]["status"], 1)
         for _ in range(2):
-            self.lamp(1, "fuzz lamp --resume saved")
+            self.lamp(1, f"fuzz lamp {WHOLE} --resume saved")
 
     def test_no_option_leaves_them_out(self) -> None:
         self.scenario("calm", expect={"verdict": "violation"})
         for options in ["", "--nodes 4", "--set watts=50", "--faults crash"]:
             self.assertIn("single_runs", self.report(1, f"fuzz lamp --runs 20 {options}"))
-        self.lamp(0, "fuzz scenarios/swarm.json")
-        self.lamp(0, "fuzz lamp", "no_folder excepts")
+        self.lamp(0, f"fuzz scenarios/swarm.json {WHOLE}")
+        self.lamp(0, f"fuzz lamp {WHOLE}", "no_folder excepts")
 
     def test_a_file_without_a_known_protocol_is_an_error(self) -> None:
         for keys in {}, {"swarm": FAULTS}:
@@ -104,7 +109,7 @@ class SingleScenarios(Project):
 
 class Coverage(Project):
     def test_one_swarm_suffices_and_so_does_the_liveness_phase(self) -> None:
-        report = self.report(0, "fuzz lamp", "listens")
+        report = self.report(0, f"fuzz lamp {WHOLE}", "listens")
         self.assertEqual(report["scenarios"][0]["never_occurred"]["facts"], ["dimmed"])
         self.assertFalse(any(report["never_occurred"].values()))
 
@@ -113,15 +118,16 @@ class Coverage(Project):
                     "message Seen, the timer dim, the fact dimmed, the record Colour or the "
                     "probe cooled"}]
         for _ in range(2):
-            report = self.report(4, "fuzz lamp --resume saved --junit junit.xml", "mute bright")
+            report = self.report(4, f"fuzz lamp {WHOLE} --resume saved --junit junit.xml",
+                                 "mute bright")
             self.assertEqual(report["reasons"], reasons)
         self.assertEqual(self.failed_cases(), ["reach"])
-        self.assertEqual(self.merged(4, "fuzz lamp", "mute bright")["reasons"], reasons)
+        self.assertEqual(self.merged(4, f"fuzz lamp {WHOLE}", "mute bright")["reasons"], reasons)
 
     def test_an_exception_excuses_only_itself(self) -> None:
-        self.lamp(0, "fuzz lamp", "bright excepts listens")
+        self.lamp(0, f"fuzz lamp {WHOLE}", "bright excepts listens")
         self.assertIn("had the message Seen or the record Flash swarms",
-                      self.text(4, "fuzz lamp", "mute volatile excepts"))
+                      self.text(4, f"fuzz lamp {WHOLE}", "mute volatile excepts"))
 
     def test_a_property_needs_input_in_a_campaign_of_any_size(self) -> None:
         command = "fuzz scenarios/swarm.json --runs 4"
@@ -130,9 +136,10 @@ class Coverage(Project):
         self.lamp(0, f"{command} scenarios/swarm_hot.json", "listens")
 
     def test_any_other_campaign_only_lists_what_it_missed(self) -> None:
-        for command, words in [("lamp", "lenient"), ("lamp --seed random --runs 999", ""),
-                               ("lamp --nodes 3", ""),
-                               ("lamp --strategy random", ""), ("scenarios/swarm.json", "")]:
+        for command, words in [(f"lamp {WHOLE}", "lenient"), ("lamp --seed random --runs 999", ""),
+                               (f"lamp {WHOLE} --nodes 3", ""),
+                               (f"lamp {WHOLE} --strategy random", ""),
+                               (f"scenarios/swarm.json {WHOLE}", "")]:
             text = self.text(0, f"fuzz {command}", f"mute {words}")
             self.assertIn("messages never received: Seen", text)
 
@@ -142,7 +149,7 @@ class DrawnStories(Project):
         (self.folder / "scenarios/calm.json").unlink()
         self.scenario("swarm", swarm=FAULTS, duration="30s")
         self.scenario("swarm_hot", swarm=FAULTS, duration="30s", config={"watts": 200})
-        command = "fuzz lamp"
+        command = f"fuzz lamp {WHOLE}"
         names = [each["name"] for each in self.report(0, command, "waits slow")["scenarios"]]
         self.assertIn("lamp_actions", names)
         self.assertIn("no response", self.text(1, command, "waits slow forgets"))
@@ -180,7 +187,7 @@ class OneSize(Project):
         self.assertIn(advice, self.text(0, command))
         self.merged(0, command)
         self.assertIn(advice, self.text(0, "merge reports"))
-        self.assertIn("every run had 3 servers; to try", self.text(0, "fuzz lamp"))
+        self.assertIn("every run had 3 servers; to try", self.text(0, f"fuzz lamp {WHOLE}"))
         for quiet in [f"{command} --nodes 3", "fuzz scenarios/fixed.json --runs 20",
                       "fuzz scenarios/calm.json --runs 200"]:
             self.assertNotIn("every run had", self.text(0, quiet))

@@ -48,6 +48,8 @@ Exit status: 0 passed (ended as the scenarios expect), 1 failed, 2 bad input,
 
 constexpr uint64_t kDefaultRuns = 1000;
 constexpr uint64_t kDefaultProgramRuns = 100;
+// Of 117 campaigns on protocols with known flaws, 116 found theirs within these, 111 within 1,000.
+constexpr uint64_t kDefaultCustomRuns = 4000;
 
 struct FuzzCommand : CampaignCommand {
   SeriesOptions series;
@@ -65,6 +67,7 @@ class FuzzJob : public JobOf<FuzzCommand> {
   Report execute() override;
   void settle_options();
   void load_shard();
+  uint64_t default_runs() const;
   api::FuzzOutcome run();
 
   std::vector<std::string> shard_variables_;
@@ -92,9 +95,7 @@ void FuzzJob::settle_options() {
   series.apply_seed_range(command.seed);
   campaign.first_seed = command.seed.value_or(campaign.first_seed);
   campaign.time = series.time.value_or(campaign.time);
-  campaign.runs = series.runs > 0 || series.time ? series.runs
-                  : program.names_programs()     ? kDefaultProgramRuns
-                                                 : kDefaultRuns;
+  campaign.runs = series.runs;
   campaign.workers.time = command.run_time.value_or(seconds(program.names_programs() ? 600 : 60));
   if (campaign.verifies_all)  // for two reruns
     campaign.workers.time.ns = std::min(campaign.workers.time.ns, INT64_MAX / 3) * 3;
@@ -225,6 +226,14 @@ void FuzzJob::load_shard() {
         .shard_group = shard_group_of(job.report)});
 }
 
+uint64_t FuzzJob::default_runs() const {
+  if (program.names_programs()) return kDefaultProgramRuns;
+  const auto is_custom = [&](const CampaignScenario& each) {
+    return registry.find(each.scenario.protocol)->registration.is_reviewed;
+  };
+  return std::ranges::any_of(loaded_.scenarios, is_custom) ? kDefaultCustomRuns : kDefaultRuns;
+}
+
 FuzzJob::FuzzJob(FuzzCommand& parsed, Printer& to) : JobOf(parsed, to) {
   settle_options();
   if (command.campaign.report.empty()) {
@@ -239,6 +248,7 @@ FuzzJob::FuzzJob(FuzzCommand& parsed, Printer& to) : JobOf(parsed, to) {
   catch_interrupts();
   loaded_ = api::load_campaign(registry, command.paths, command.scenario.request,
                                command.scenario.inputs, command.campaign, warn);
+  if (command.series.runs == 0 && !command.series.time) command.campaign.runs = default_runs();
   loaded_.has_random_seed = command.seed.is_random;
   sets_own_checkpoint_ = true;  // workers do the search, which may have taken hours
   loaded_.after_search = [this] { checkpoint(); };
@@ -300,8 +310,8 @@ void add_fuzz_verb(Parser& parser) {
   add_fault_options(verb, command.scenario.request);
   add_input_option(verb, command.scenario.inputs);
   verb.add_option("--runs", command.series.runs,
-                  "runs of each scenario or main swarm; default: 1000 (100 for programs), or as "
-                  "many as --time allows")
+                  "runs of each scenario or main swarm; default: 1000 (4000 for your C++ protocol, "
+                  "100 for programs), or as many as --time allows")
       ->check(CLI::Range(uint64_t{1}, uint64_t{1'000'000'000'000}))
       ->option_text("N");
   add_seed_option(verb, command, "1; each further run uses the next seed");
