@@ -155,6 +155,14 @@ case_events_of_a_stuck_transaction() { # slow
   says 'decision from n. to n. is lost'
 }
 
+# The feedback shows the timer that has led to a fact of the evidence.
+case_timer_of_the_evidence() { # slow
+  solved two-phase-commit
+  edit lab/node.py 'self.rounds.pop(txn)' 'self.rounds[txn]' # a late vote decides again
+  exits 1 "$ORDAIN" grade lab --jobs 1 --test 'a late decision' --bin python3 lab/node.py
+  says "timer fires [0-9.]+s n. aborts .* commits"
+}
+
 # If a leader never lowers nextIndex, the feedback ends with its exchange with the lagging server.
 case_exchange_with_a_lagging_server() { # slow
   solved raft

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/base/text.h"
+#include "sim/world/driver_node.h"
 
 namespace ordain::grader {
 
@@ -21,18 +22,29 @@ std::string trigger_text(const NumberedSteps& steps, size_t index) {
   return step.summary;
 }
 
+// The gist of a timer's step names the timer, and stands for the step unless that is evidence.
+bool takes_gist(const NumberedStep& step) {
+  return step.kind == EventKind::timer && !step.is_witness && !step.gist.empty();
+}
+
+// Returns whether the step has a message or a timer that its facts do not name.
+bool has_trigger(const NumberedStep& step) {
+  return step.kind == EventKind::deliver ||
+         (step.kind == EventKind::timer && step.node != kDriverName && !takes_gist(step));
+}
+
 std::vector<std::string> report_lines(const NumberedStep& step,
                                       const std::vector<std::string>& key_facts) {
   std::vector<std::string> lines, key_lines;
-  // The gist names a program's timer.
-  const bool takes_gist = step.kind == EventKind::timer && !step.is_witness && !step.gist.empty();
   for (const StepReport& report : step.key_reports) {
     if (report.is_undelivered() && lines.empty()) {
       lines.push_back(report.kind + ": " + (step.node.empty() ? "" : step.node + "'s ") +
                       report.text);
     }
+    if (report.kind == "note" && step.kind == EventKind::deliver) lines.push_back(report.text);
     if (report.kind != "fact") continue;
-    if (step.is_witness || lines.empty()) lines.push_back(takes_gist ? step.gist : report.text);
+    if (step.is_witness || lines.empty())
+      lines.push_back(takes_gist(step) ? step.gist : report.text);
     if (std::ranges::count(key_facts, report.fact) > 0) key_lines.push_back(report.text);
   }
   return key_lines.empty() ? lines : key_lines;
@@ -48,7 +60,7 @@ std::vector<ExcerptLine> excerpt_of(const NumberedSteps& steps,
   std::vector<ExcerptLine> out;
   // The triggers of much evidence would displace all other steps.
   const auto is_evidence = [](const NumberedStep& step) {
-    return step.relevance == Relevance::witness && step.kind == EventKind::deliver;
+    return step.relevance == Relevance::witness && has_trigger(step);
   };
   const bool has_room =
       std::cmp_less(std::ranges::count_if(steps.steps, is_evidence), kKeyWitnesses);
@@ -63,8 +75,7 @@ std::vector<ExcerptLine> excerpt_of(const NumberedSteps& steps,
         std::any_of(step.key_reports.begin(), step.key_reports.end(),
                     [](const StepReport& report) { return report.kind == "late"; });
     const bool restarts = step.kind == EventKind::start && step.numbered;
-    const bool leads_there =
-        step.kind == EventKind::deliver && step.relevance >= Relevance::cause && has_room;
+    const bool leads_there = has_trigger(step) && step.relevance >= Relevance::cause && has_room;
     if (lines.empty() || is_late || restarts || leads_there || i + 1 == steps.steps.size())
       lines.insert(lines.begin(), (is_late ? "(late) " : "") + trigger_text(steps, i));
     const size_t own = lines.size();
