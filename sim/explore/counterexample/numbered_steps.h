@@ -36,8 +36,9 @@ std::vector<size_t> by_relevance(const std::vector<Relevance>& steps);
 std::vector<bool> most_relevant(const std::vector<Relevance>& steps, size_t most);
 
 struct StepReport {
-  // "fact", "op", "log", "self" (a message to itself), "wrote", "lost", "delayed", "fault",
-  // "more", "mutant" (what a mutant did differently) or "correct" (what correct code does instead)
+  // "fact", "op", "log", "note" (Ordain's explanation), "self" (a message to itself), "wrote",
+  // "lost", "delayed", "fault", "more", "mutant" (what a mutant did differently) or "correct" (what
+  // correct code does instead)
   std::string kind;
   std::string text;
   std::string fact{};  // the name of the fact, in a step's `key_reports`

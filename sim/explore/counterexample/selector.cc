@@ -101,7 +101,7 @@ void rate_single_events(const Violation& violation, std::vector<TracedStep>& ste
   const size_t most_lines = failing != nullptr ? kShortContext : kContext;
   const std::set<uint64_t> facts = informative_facts(steps);
   size_t operations = 0, faults = 0, shown = 0;
-  std::set<std::pair<NodeId, std::string>> logged;
+  std::set<std::pair<NodeId, std::string>> logged, remarked;
   for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
     const TraceEvent& event = step->trigger;
     bool matters = event.kind != EventKind::fact || facts.contains(event.number);
@@ -110,8 +110,9 @@ void rate_single_events(const Violation& violation, std::vector<TracedStep>& ste
     } else if (event.kind == EventKind::log && !is_notable_remark(event)) {
       const bool at_startup = failing != nullptr && step->number == 0;
       const std::string& line = event.payload.as<LogLine>().text;
-      matters = !at_startup && logged.size() < most_lines &&
-                logged.emplace(event.node, without_clock_times(line)).second;
+      auto& lines = is_remark(event) ? remarked : logged;
+      matters = !at_startup && lines.size() < most_lines &&
+                lines.emplace(event.node, without_clock_times(line)).second;
     }
     step->relevance = !matters             ? Relevance::idle
                       : ++shown <= kRecent ? Relevance::recent
@@ -336,6 +337,26 @@ void rate_context(const Groups& groups, const FactPhrases& phrases,
   }
 }
 
+// Raises the last replies that a service has given to a node before its part in the evidence, if
+// Ordain explains them, as it does a stale one.
+void rate_explained_replies(const Groups& groups, std::vector<TracedStep>& steps) {
+  constexpr size_t kRepliesOfWitness = 2;
+  std::map<NodeId, size_t> wanted;
+  for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
+    const TraceEvent& trigger = step->trigger;
+    const bool receives = trigger.kind == EventKind::deliver;
+    if (step->is_witness || step == steps.rbegin()) {
+      wanted[trigger.node] = kRepliesOfWitness;
+      if (receives) wanted[trigger.peer] = kRepliesOfWitness;
+    }
+    if (!receives || groups.is_server(trigger.node) || wanted[trigger.peer] == 0 ||
+        std::none_of(step->effects.begin(), step->effects.end(), is_remark))
+      continue;
+    --wanted[trigger.peer];
+    step->raise_to(Relevance::witness);
+  }
+}
+
 // A step of whose writes a crash keeps only some is as relevant as that crash.
 void rate_interrupted_writes(std::vector<TracedStep>& steps) {
   std::map<uint64_t, Relevance> writers;  // by number
@@ -354,6 +375,10 @@ bool is_notable_remark(const TraceEvent& event) {
   if (event.kind != EventKind::log) return false;
   const Remark remark = event.payload.as<LogLine>().remark;
   return remark == Remark::refusal || remark == Remark::data_loss || remark == Remark::buggify;
+}
+
+bool is_remark(const TraceEvent& event) {
+  return event.kind == EventKind::log && event.payload.as<LogLine>().remark != Remark::none;
 }
 
 void rate_steps(const Violation& violation, const GroupSpec& group, const Groups& groups,
@@ -396,6 +421,7 @@ void rate_steps(const Violation& violation, const GroupSpec& group, const Groups
     if (misses_deadline && step.relevance != Relevance::witness && !is_notable(step.trigger))
       step.relevance = Relevance::idle;
   }
+  if (phrases.shows_messages) rate_explained_replies(groups, steps);
   rate_prerequisites(groups, steps);
   if (!phrases.shows_messages && !misses_deadline) rate_interrupted_writes(steps);
 }

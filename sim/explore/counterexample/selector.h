@@ -20,6 +20,8 @@ inline bool is_completion(const TraceEvent& event) {
   return event.kind == EventKind::operation && event.op.phase != OpPhase::invoke;
 }
 
+// Returns whether the event is an explanation by Ordain, and so no line of the program's log.
+bool is_remark(const TraceEvent& event);
 // Returns whether the event is Ordain's log line about a refused system call or about lost data.
 bool is_notable_remark(const TraceEvent& event);
 

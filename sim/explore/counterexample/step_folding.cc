@@ -19,7 +19,7 @@ bool has_event(const std::vector<TraceEvent>& events, EventKind kind) {
 
 bool shows_a_change(const TraceEvent& event) {
   return event.kind == EventKind::fact || event.kind == EventKind::operation || is_notable(event) ||
-         is_notable_remark(event);
+         is_remark(event);
 }
 
 // Returns the event without the parts in which repetitions differ: the ids of a message, and the

@@ -315,10 +315,11 @@ class StepSummariser {
 
   void add_logs_and_losses(const TracedStep& step, NumberedStep& out) const {
     constexpr int kLastLogLines = 3;
-    const auto is_log = [](const StepReport& report) { return report.kind == "log"; };
-    auto lines = std::count_if(out.reports.begin(), out.reports.end(), is_log);
-    for (const StepReport& report : out.reports) {
-      if (is_log(report) && lines-- <= kLastLogLines) out.key_reports.push_back(report);
+    for (auto line = out.reports.begin(); line != out.reports.end(); ++line) {
+      if (is_listed(line->kind, {"log", "note"}) &&
+          std::ranges::count(line, out.reports.end(), line->kind, &StepReport::kind) <=
+              kLastLogLines)
+        out.key_reports.push_back(*line);
     }
     for (StepReport& report : word_drops(programs_ ? step.drops : step.missed, out.node, names_)) {
       report.text = shortened(single_line(report.text), 2 * kSummaryWidth);

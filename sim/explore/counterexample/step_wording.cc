@@ -109,7 +109,9 @@ class StepWording {
     if (event.kind == EventKind::operation || is_story_event(event)) {
       report("op", event_sentence(event, names_));
     } else if (event.kind == EventKind::log) {
-      report("log", subject + without_colours(event.payload.as<LogLine>().text));
+      const auto& [text, remark] = event.payload.as<LogLine>();
+      if (remark == Remark::none) return report("log", subject + without_colours(text));
+      report("note", subject + text.substr(LogLine::kRemarkPrefix.size()));
     } else if (event.kind == EventKind::deliver) {
       const std::string fields = fields_of(event);
       report("self",

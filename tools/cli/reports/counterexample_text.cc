@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/export/value_text.h"
@@ -184,7 +185,9 @@ class StepPrinter {
   static Colour colour_of_label(const std::string& label) {
     if (label == "fact" || label == "op") return Colour::cyan;
     if (label == "mutant" || label == "correct" || label == "lie") return Colour::red;
-    return label == "late" ? Colour::yellow : label == "state" ? Colour::plain : Colour::dim;
+    return label == "late" || label == "note" ? Colour::yellow
+           : label == "state"                 ? Colour::plain
+                                              : Colour::dim;
   }
 
   static std::vector<StepReport> merged(const std::vector<StepReport>& reports) {
@@ -251,7 +254,7 @@ void abridge(NumberedStep& step) {
   const bool is_key_restart = step.kind == EventKind::start && step.relevance >= Relevance::recent;
   std::erase_if(step.key_reports, [&](const StepReport& report) {
     return report.kind == "fact" || (report.kind == "state" && !is_key_restart) ||
-           (report.kind == "log" && step.relevance < Relevance::fault);
+           (is_listed(report.kind, {"log", "note"}) && step.relevance < Relevance::fault);
   });
   if (!step.gist.empty() && !shows_gist) step.key_reports.push_back({"fact", step.gist});
 }

@@ -164,6 +164,17 @@ case_stale_reply() {
   says 'seq-kv ordain: this reply is stale.*newest value is [0-9]'
 }
 
+# The stale reply that causes a failure is shown, however many steps and log lines follow it.
+case_stale_reply_is_evidence() { # slow
+  . ./setup.sh
+  program=(--bin /usr/bin/python3 --arg "$PWD/counter.py")
+  exits 1 "$ORDAIN" test -w g-counter --node-count 2 --rate 5 --time-limit 3 --runs 30 --jobs 1 \
+    --until-failure "${program[@]}"
+  says 'note this reply is stale'
+  exits 0 "$ORDAIN" replay store/latest --why "${program[@]}"
+  says 'note this reply is stale'
+}
+
 # Long reads of a set are checked and exported like short ones.
 case_long_reads() { # slow
   . ./setup.sh
