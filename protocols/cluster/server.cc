@@ -288,7 +288,7 @@ void Server::carry_out(const ProgramOutput& output, Ctx& ctx) {
   asks_for_leak_check_ = asks_for_leak_check_ || output.asks_for_leak_check;
   if (ctx.config().layout->is_lone_command) {
     interference_.take(output, ctx.monotonic());
-    command_output_.add_switches(output.switches);
+    command_output_.take_step(output, ctx.monotonic() - started_at_);
   }
   pass_to_guests(output, ctx);
   if (ctx.config().layout->has_job) job_.note_changes(output, ctx);

@@ -239,7 +239,7 @@ ProgramOutput Host::finish_step(ProgramOutput output, Ctx& ctx) {
     stalled_until_ = std::max(stalled_until_, (ctx.monotonic() + stall.length).ns);
     ctx.order(Payload::make(stall));
   }
-  if (output.switches.count > 0) ctx.order(Payload::make(output.switches.last.back()));
+  if (output.switches.count > 0) ctx.order(Payload::make(ThreadSwitch{}));
   if (output.crash_point) {
     CrashPoint point = *output.crash_point;
     point.starts_burst = std::exchange(was_idle_, false);

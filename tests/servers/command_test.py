@@ -5,6 +5,7 @@ import os
 import re
 import shlex
 import shutil
+import subprocess
 import sys
 import tempfile
 import unittest
@@ -185,6 +186,16 @@ class Verdicts(Project):
         self.ordain("test --time-limit 1000 -- sleep 990")
         report = self.ordain("test --time-limit 5 -- sh -c 'printf waiting; exec sleep 6'", 1)
         self.assertRegex(flat(report), "had not exited after 5s .*--time-limit.* waiting")
+
+    def test_a_deadlock_is_named_and_shows_the_line_that_waits(self) -> None:
+        self.write("lost.cc", "#include <future>\nint main() {\n"
+                   "  return std::promise<int>().get_future().get();\n}\n")
+        subprocess.check_call(["c++", "-g", "-pthread", "lost.cc"], cwd=self.folder)
+        report = flat(self.ordain("test -- ./a.out", 1))
+        self.assertIn("It is in a deadlock", report)
+        self.assertNotIn("--time-limit", report)
+        if shutil.which("gdb", path=PATH):
+            self.assertIn("1 thread in std::future::get main at lost.cc:3", report)
 
     def test_the_report_has_the_end_of_the_output_and_an_earlier_panic(self):
         report = self.ordain("test -- sh -c 'echo panic: late; seq 100; false'", 1)
@@ -522,7 +533,7 @@ class GoTests(Project):
         self.ordain("test -- go test -args -test.timeout 21m")
         report = self.ordain("test -- go test -timeout 19m", 1)
         self.assertRegex(report, r"TestSlow \(stuck\) at raft_test.go:14\n(.*\n)*"
-                         r".*timed out after 19m0s\n(.*\n)* +time.Sleep at")
+                         r".*timed out after 19m0s\n(.*\n)* +time.Sleep\n")
         self.assertIn("Go's own timeout had not expired",
                       flat(self.ordain("test -- go test -timeout 0", 4)))
         self.ordain("test -- go test -timeout 2h -count 4", 4)

@@ -2,6 +2,7 @@
 """Tests the fault `switch`. Usage: switch_test.py ORDAIN"""
 import json
 import platform
+import re
 import shutil
 import subprocess
 import unittest
@@ -81,6 +82,16 @@ class Switches(Project):
 
     def test_a_check_and_an_act_in_rust(self):
         self.assertRegex(self.check_race("claim.rs", 20), r"thread \d in .* \(claim.rs:12\)")
+
+    def test_the_last_switches_of_unoptimised_rust_are_in_its_own_code(self) -> None:
+        if not shutil.which("rustc"):
+            self.skipTest("nothing can compile Rust")
+        self.write("fails.rs", CHANNEL.replace("90", "91"))
+        subprocess.check_call(["rustc", "-g", "fails.rs"], cwd=self.folder)
+        report = self.ordain("test --faults switch --seed 1 -- ./fails", 1)
+        places = re.findall(r"(?m)^  thread \d+ in (.*)", report)
+        self.assertTrue(places)
+        self.assertEqual([place for place in places if "fails" not in place], [])
 
     def test_a_channel_of_unoptimised_rust_is_left_alone(self):
         if not shutil.which("rustc"):

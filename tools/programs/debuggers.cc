@@ -22,44 +22,42 @@ namespace ordain::programs {
 namespace {
 
 using runner::ReleasedProcess;
-using Frames = std::vector<std::string>;
 
-constexpr size_t kMostFrames = 20, kLongestFunction = 100, kLongestPlace = 200;
-
-std::string frame_text(const std::string& function, const std::string& place) {
-  return single_line(shortened(function, kLongestFunction) + shortened(place, kLongestPlace));
-}
+constexpr size_t kMostFrames = 20;
 
 // Reads "#1  handle (...) at node.c:12". Selecting the thread has printed the first frame once
 // more.
-Frames gdb_frames(std::istream& output, const ReleasedProcess& /*process*/) {
-  Frames out;
+StackFrames gdb_frames(std::istream& output, const ReleasedProcess& /*process*/) {
+  StackFrames out;
   for (std::string line; std::getline(output, line);) {
     if (!line.starts_with('#')) continue;
     if (line.starts_with("#0 ")) out.clear();
     line.erase(0, line.find_first_not_of("#0123456789 "));
-    const size_t arguments = std::min(line.find(" (...)"), line.find(" ()"));
-    const size_t end = line.find(')', arguments);
-    out.push_back(frame_text(line.substr(0, arguments), end == line.npos ? "" : &line[end + 1]));
+    // A template's arguments may contain "()" too.
+    line = replace_all(line, " (...)", " ()");
+    const size_t arguments = std::min(line.rfind(" ()"), line.size());
+    std::string place = line.substr(std::min(arguments + 3, line.size()));
+    place.erase(0, place.find(' ', 1) + 1);  // " at " or " from "
+    out.push_back({line.substr(0, arguments), place});
   }
   return out;
 }
 
 // Reads "1  0x4a1b2c in main.handle", and "at ./node.go:12" on the next line.
-Frames delve_frames(std::istream& output, const ReleasedProcess& /*process*/) {
-  Frames out;
+StackFrames delve_frames(std::istream& output, const ReleasedProcess& /*process*/) {
+  StackFrames out;
   for (std::string line, place; std::getline(output, line);) {
     const size_t in = line.find(" in ", line.find("  0x"));
     if (in == line.npos || !std::getline(output >> std::ws, place)) continue;
-    out.push_back(frame_text(line.substr(in + 4), " " + place));
+    out.push_back({line.substr(in + 4), place.substr(place.find(' ') + 1)});
   }
   return out;
 }
 
 // Reads "    handle (node.py:12)" below "Thread 123 (idle)". Python before 3.11 keeps no thread
 // ids, so the first thread is the default.
-Frames py_spy_frames(std::istream& output, const ReleasedProcess& process) {
-  Frames out;
+StackFrames py_spy_frames(std::istream& output, const ReleasedProcess& process) {
+  StackFrames out;
   bool is_wanted = false, is_named = false;
   for (std::string line; std::getline(output, line);) {
     if (line.starts_with("Thread ")) {
@@ -72,7 +70,7 @@ Frames py_spy_frames(std::istream& output, const ReleasedProcess& process) {
     const size_t place = line.find(" (");
     if (!is_wanted || !line.starts_with("    ") || place == line.npos) continue;
     line.pop_back();
-    out.push_back(frame_text(line.substr(4, place - 4), " at " + line.substr(place + 2)));
+    out.push_back({line.substr(4, place - 4), line.substr(place + 2)});
   }
   return out;
 }
@@ -87,7 +85,7 @@ struct Debugger {
   const char* name;
   const char* installation;
   DebuggerUse session, stack, all_stacks;
-  Frames (*read_frames)(std::istream&, const ReleasedProcess&);
+  StackFrames (*read_frames)(std::istream&, const ReleasedProcess&);
 };
 
 constexpr Debugger kGdb{
@@ -103,7 +101,7 @@ constexpr Debugger kGdb{
      "-ex 'thread {number}' -ex 'backtrace 21'"},
     {"-nx -batch -iex 'set auto-load off' -iex 'set debuginfod enabled off' "
      "-iex 'set print address off' -iex 'set print frame-arguments presence' -iex 'set sysroot /' "
-     "-iex {libraries} -p {pid} -ex 'thread apply all -ascending -c backtrace 12'"},
+     "-iex {libraries} -p {pid} -ex 'thread apply all -ascending -c backtrace 60'"},
     gdb_frames};
 constexpr const char* kDelveArguments =
     "attach {pid} --check-go-version=false --allow-non-terminal-interactive --init {script}";
@@ -111,13 +109,13 @@ constexpr Debugger kDelve{"dlv",
                           "apt install delve",
                           {kDelveArguments, "thread {tid}\nstack 20\n"},
                           {kDelveArguments, "thread {tid}\nstack 20\n"},
-                          {kDelveArguments, "goroutines -with user -t 10\n"},
+                          {kDelveArguments, "goroutines -with user -t 30\n"},
                           delve_frames};
 constexpr Debugger kPySpy{"py-spy",
                           "pip install py-spy",
                           {"dump --nonblocking --locals --pid {pid}"},
                           {"dump --nonblocking --pid {pid}"},
-                          {"dump --nonblocking --pid {pid}"},
+                          {"dump --nonblocking --full-filenames --pid {pid}"},
                           py_spy_frames};
 constexpr const Debugger* kDebuggers[] = {&kGdb, &kDelve, &kPySpy};
 
@@ -210,12 +208,13 @@ std::string session_command(const std::string& typed, const ReleasedProcess& pro
   return debugger_command(typed, process.id, process.thread, start_of);
 }
 
-Frames frames_of_last_thread(const Debugger& debugger, const ReleasedProcess& process) {
+std::vector<std::string> frames_of_last_thread(const Debugger& debugger,
+                                               const ReleasedProcess& process) {
   if (!is_installed(&debugger)) return {};
   const TemporaryFolder folder("stack");
   std::istringstream output(run_unattended(
       debugger.name + arguments_for(debugger.stack, process, folder), folder.path()));
-  return debugger.read_frames(output, process);
+  return stack_texts(debugger.read_frames(output, process));
 }
 
 StackSearch read_stack(const runner::Stop& stop) {
@@ -225,7 +224,7 @@ StackSearch read_stack(const runner::Stop& stop) {
   const bool is_python_loop = candidates[0] == &kPySpy && stop.kind == runner::Stop::Kind::limit;
   if (candidates[0] != &kGdb && !is_python_loop) candidates.push_back(&kGdb);
   for (const Debugger* debugger : candidates) {
-    Frames frames = frames_of_last_thread(*debugger, process);
+    std::vector<std::string> frames = frames_of_last_thread(*debugger, process);
     if (frames.size() > kMostFrames) {
       frames.resize(kMostFrames);
       frames.emplace_back("...");
@@ -237,33 +236,16 @@ StackSearch read_stack(const runner::Stop& stop) {
   return {.missing_debugger = std::string(best->name) + " (" + best->installation + ")"};
 }
 
-bool is_runtime_frame(const std::string& frame) {
-  for (const char* place : {"/libc.so", "/libpthread.so", "sysdeps/", "./nptl/", "./libio/"}) {
-    if (frame.find(place) != frame.npos) return true;
-  }
-  for (const char* package : {"runtime.", "sync.", "internal/", "net."}) {
-    if (frame.starts_with(package)) return true;
-  }
-  return false;
-}
-
-// Of the runtime's frames, keeps only the function that the program has called.
-Frames without_runtime(Frames frames) {
-  const auto own = std::find_if_not(frames.begin(), frames.end(), is_runtime_frame);
-  if (own != frames.begin() && own != frames.end()) {
-    std::string& call = *frames.erase(frames.begin(), own - 1);
-    call.resize(std::min({call.find(" at "), call.find(" from "), call.size()}));
-    for (const std::string_view prefix : {"__GI_", "___", "__", "libc_"}) {
-      if (call.starts_with(prefix)) call.erase(0, prefix.size());
-    }
-  }
-  while (frames.size() > 1 && is_runtime_frame(frames.back())) frames.pop_back();
-  return frames;
-}
-
 }  // namespace
 
-std::vector<Frames> stacks_of_all_threads(const runner::Stop& stop) {
+std::vector<std::string> stack_texts(const StackFrames& frames) {
+  std::vector<std::string> out;
+  out.reserve(frames.size());
+  for (const StackFrame& frame : frames) out.push_back(single_line(frame.text()));
+  return out;
+}
+
+std::vector<StackFrames> stacks_of_all_threads(const runner::Stop& stop) {
   const TemporaryFolder folder("stack");
   const ReleasedProcess process = stop.release();
   const Debugger* debugger = debugger_for(process);
@@ -279,18 +261,17 @@ std::vector<Frames> stacks_of_all_threads(const runner::Stop& stop) {
     if (line.starts_with("Thread ") || line.find(" Goroutine ") == 1) threads.emplace_back();
     if (!threads.empty()) threads.back() += line + '\n';
   }
-  std::vector<Frames> out;
+  std::vector<StackFrames> out;
   for (const std::string& text : threads) {
     std::istringstream lines(text);
-    Frames frames = without_runtime(debugger->read_frames(lines, process));
-    std::erase_if(frames, [](const std::string& frame) { return frame.starts_with("??"); });
-    if (!frames.empty()) out.push_back(std::move(frames));
+    out.push_back(debugger->read_frames(lines, process));
   }
   return out;
 }
 
-Frames python_stack(const ReleasedProcess& process) {
-  return debugger_for(process) == &kPySpy ? frames_of_last_thread(kPySpy, process) : Frames{};
+std::vector<std::string> python_stack(const ReleasedProcess& process) {
+  if (debugger_for(process) != &kPySpy) return {};
+  return frames_of_last_thread(kPySpy, process);
 }
 
 bool has_python_debugger() { return is_installed(&kPySpy); }

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/base/stack_frames.h"
 #include "tools/files/warnings.h"
 #include "tools/programs/runner/inspection.h"
 
@@ -30,9 +31,12 @@ struct NodeStack {
   uint64_t seed = 0;                // of the run
 };
 
-// Releases the process, and returns the frames of each thread, from the call in which it waits.
+// Releases the process, and returns the frames of each thread.
 // Returns nothing for a shell. Throws if the debugger for the process's language is not installed.
-std::vector<std::vector<std::string>> stacks_of_all_threads(const runner::Stop& stop);
+std::vector<StackFrames> stacks_of_all_threads(const runner::Stop& stop);
+
+// Returns one line for each frame.
+std::vector<std::string> stack_texts(const StackFrames& frames);
 
 // Returns the frames of the thread that ran last, or nothing if the process is not Python.
 std::vector<std::string> python_stack(const runner::ReleasedProcess& process);

@@ -60,28 +60,39 @@ class LogDigest {
   Kind commonest_;
 };
 
-// Threads with the same stack are shown once. Those that wait for a lock come first.
+// Threads with the same stack are shown once. Those that wait for a lock come first, and those that
+// run only a library's code last.
 std::vector<api::NodeExcerpt> group_threads(const std::string& node,
-                                            const std::vector<std::vector<std::string>>& stacks) {
+                                            const std::vector<StackFrames>& stacks) {
   constexpr size_t kMostGroups = 5, kShownFrames = 5;
-  std::vector<std::pair<std::vector<std::string>, uint64_t>> groups;
-  for (std::vector<std::string> frames : stacks) {
+  struct ThreadGroup {
+    StackFrames frames;
+    bool is_own = false;
+    uint64_t threads = 0;
+  };
+  std::vector<ThreadGroup> groups;
+  for (const StackFrames& stack : stacks) {
+    StackFrames frames = folded_stack(stack);
+    std::erase_if(frames, [](const StackFrame& frame) { return frame.function == "??"; });
+    if (frames.empty()) continue;
     frames.resize(std::min(frames.size(), kShownFrames));
-    const auto known = std::find_if(groups.begin(), groups.end(),
-                                    [&](const auto& group) { return group.first == frames; });
-    ++(known != groups.end() ? *known : groups.emplace_back(std::move(frames), 0)).second;
+    for (StackFrame& frame : frames) {
+      if (frame.place.starts_with('/')) frame.place.erase(0, frame.place.rfind('/') + 1);
+    }
+    auto known = std::ranges::find(groups, frames, &ThreadGroup::frames);
+    if (known == groups.end())
+      known = groups.insert(known, {frames, std::ranges::any_of(stack, &StackFrame::is_own)});
+    ++known->threads;
   }
-  std::stable_partition(groups.begin(), groups.end(), [](const auto& group) {
-    const std::string& call = group.first.front();
-    return (call.starts_with("pthread_") && call.ends_with("lock")) ||
-           call.find("Mutex") != call.npos;
+  std::ranges::stable_sort(groups, {}, [](const ThreadGroup& group) {
+    return std::pair(!group.frames.front().takes_lock(), !group.is_own);
   });
   groups.resize(std::min(groups.size(), kMostGroups));
   std::vector<api::NodeExcerpt> out;
   out.reserve(groups.size());
-  for (auto& [frames, threads] : groups) {
-    out.push_back(
-        {node, "stack", node + " has " + count(threads, "thread") + " in", std::move(frames)});
+  for (const ThreadGroup& group : groups) {
+    out.push_back({node, "stack", node + " has " + count(group.threads, "thread") + " in",
+                   stack_texts(group.frames)});
   }
   return out;
 }
@@ -104,7 +115,7 @@ std::vector<api::NodeExcerpt> last_states(PreparedRun prepared, const api::Saved
   const std::vector<std::string>& services = nodes[0].naming.services;  // the last is the set-up
   for (size_t i = 0; i + 1 < services.size(); ++i) logs[services[i]];
 
-  std::map<std::string, std::vector<std::vector<std::string>>> stacks;
+  std::map<std::string, std::vector<StackFrames>> stacks;
   std::map<std::string, size_t> processes;
   std::set<std::string> troubles;
   bool has_ended = false;

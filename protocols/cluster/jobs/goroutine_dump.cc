@@ -5,20 +5,17 @@
 
 #include "protocols/cluster/jobs/output_line.h"
 #include "sim/base/strings.h"
+#include "sim/run/export/event_text.h"
 
 namespace ordain::cluster {
 namespace {
 
-constexpr size_t kMostStacksOfKind = 4, kMostGoFrames = 12, kMostStuckTests = 100;
+constexpr size_t kMostStacksOfKind = 4, kMostGoStacks = 8, kMostStuckTests = 100;
+constexpr size_t kShownGoFrames = 12, kReadGoFrames = 200;  // Go prints at most 100
 
 bool begins_dump(std::string_view line) {
   return output_line::consume(line, "panic: test timed out") ||
          output_line::consume(line, "fatal error: all goroutines are asleep");
-}
-
-bool is_of_go_runtime(std::string_view function) {
-  return function.starts_with("runtime.") || function.starts_with("sync.runtime_") ||
-         function.starts_with("internal/") || function.ends_with("Mutex).lockSlow");
 }
 
 // Returns "TestVote" for "example.com/raft.TestVote.func1".
@@ -51,22 +48,20 @@ bool GoroutineDump::take(std::string_view line) {
 
 bool GoroutineDump::continue_goroutine(std::string_view line) {
   using namespace output_line;
-  std::vector<Frame>& frames = current_->frames;
+  StackFrames& frames = current_->frames;
   if (consume(line, "\t")) {
-    if (!skips_frame_ && !frames.empty()) frames.back().line = source_line(line);
+    if (!frames.empty()) frames.back().place = source_line(line);
     return true;
   }
-  skips_frame_ = true;
-  if (consume(line, "created by ") || consume(line, "...")) return true;
-  if (line.find('(') == line.npos || before(line, "(").find(' ') != line.npos) return false;
-  const std::string_view function = line.substr(0, line.rfind('('));
-  skips_frame_ = is_of_go_runtime(function);
-  if (skips_frame_) return true;
-  if (frames.size() == kMostGoFrames) {
-    frames.erase(frames.begin() + kMostGoFrames / 2);
-    frames[kMostGoFrames / 2] = {"...", ""};
+  if (consume(line, "...")) return true;
+  if (frames.size() == kReadGoFrames) frames.pop_back();
+  if (consume(line, "created by ")) {
+    frames.push_back({std::string(before(line, " "))});
+    current_->has_creator = true;
+    return true;
   }
-  frames.push_back({std::string(function), ""});
+  if (line.find('(') == line.npos || before(line, "(").find(' ') != line.npos) return false;
+  frames.push_back({std::string(line.substr(0, line.rfind('(')))});
   return true;
 }
 
@@ -74,60 +69,56 @@ bool GoroutineDump::continue_goroutine(std::string_view line) {
 void GoroutineDump::finish() {
   if (!current_) return;
   Goroutine goroutine = *std::exchange(current_, {});
-  std::vector<Frame>& frames = goroutine.frames;
-  const auto is_of_testing = [](const Frame& frame) {
-    return frame.function.starts_with("testing.") || frame.function == "main.main";
-  };
-  if (frames.empty() || is_of_testing(frames.front())) return;
-  const auto runner = std::find_if(frames.begin(), frames.end(), [](const Frame& frame) {
+  StackFrames& frames = goroutine.frames;
+  const bool is_of_test = std::ranges::any_of(frames, &StackFrame::is_in_go_test);
+  if (goroutine.has_creator) frames.pop_back();
+  std::erase_if(frames, [](const auto& frame) { return frame.function.starts_with("runtime."); });
+  if (frames.empty() || frames.front().function.starts_with("testing.")) return;
+  const auto runner = std::ranges::find_if(frames, [](const StackFrame& frame) {
     return is_listed(frame.function, {"testing.tRunner", "testing.runExample"});
   });
-  if (runner != frames.end()) {
-    frames.erase(runner, frames.end());
-    if (stuck_tests_.size() < kMostStuckTests)
-      stuck_tests_.push_back({test_of_function(frames.back().function), frames.back().line});
-    return keep(std::move(goroutine), of_tests_);
+  const bool is_test = runner != frames.end();
+  frames.erase(runner, frames.end());
+  if (is_test && stuck_tests_.size() < kMostStuckTests)
+    stuck_tests_.push_back({test_of_function(frames.back().function), frames.back().place});
+  if (!is_test && !is_of_test && std::ranges::none_of(frames, &StackFrame::is_own)) return;
+  frames = folded_stack(frames);
+  if (frames.size() > kShownGoFrames) {
+    frames.erase(frames.begin() + kShownGoFrames / 2 + 1, frames.end() - (kShownGoFrames / 2 - 1));
+    frames[kShownGoFrames / 2] = {"..."};
   }
-  const std::string& innermost = frames.front().function;
-  if (innermost.starts_with("sync.(*Mutex).") || innermost.starts_with("sync.(*RWMutex)."))
-    return keep(std::move(goroutine), lock_waiters_);
-  if (first_others_.size() < kMostStacksOfKind) first_others_.push_back(std::move(goroutine));
+  Kind kind = is_of_test ? of_test : other;
+  if (frames.front().function == "time.Sleep") kind = is_of_test ? sleeps_in_test : sleeps;
+  if (frames.front().takes_lock()) kind = awaits_lock;
+  keep(std::move(goroutine), is_test ? runs_test : kind);
 }
 
-void GoroutineDump::keep(Goroutine goroutine, std::vector<Goroutine>& among) {
-  const std::vector<Frame>& frames = goroutine.frames;
-  const auto is_same = [](const Frame& a, const Frame& b) { return a.line == b.line; };
-  for (Goroutine& known : among) {
-    if (!std::equal(known.frames.begin(), known.frames.end(), frames.begin(), frames.end(),
-                    is_same))
-      continue;
-    ++known.others;
-    return;
+void GoroutineDump::keep(Goroutine goroutine, Kind kind) {
+  std::vector<Goroutine>& among = kept_[kind];
+  const auto known = std::ranges::find(among, goroutine.frames, &Goroutine::frames);
+  if (known != among.end()) {
+    ++known->others;
+  } else if (among.size() < kMostStacksOfKind) {
+    among.push_back(std::move(goroutine));
   }
-  if (among.size() < kMostStacksOfKind) return among.push_back(std::move(goroutine));
-  ++omitted_;
 }
 
 std::string GoroutineDump::text() const {
-  if (count_ == 0) return "";
   std::string out;
-  const bool has_suspects = !of_tests_.empty() || !lock_waiters_.empty();
-  for (const std::vector<Goroutine>* kind : {&of_tests_, &lock_waiters_, &first_others_}) {
-    if (kind == &first_others_ && has_suspects) break;
-    for (const auto& [header, frames, others] : *kind) {
-      out += "\n  " + header;
-      if (others > 0) out += " (and " + std::to_string(others) + " more with this stack)";
-      for (const auto& [function, line] : frames) {
-        const size_t package = output_line::before(function, "(").rfind('/') + 1;
-        out += "\n    " + function.substr(package) + (line.empty() ? "" : " at " + line);
-      }
+  size_t stacks = 0;
+  uint64_t shown = 0;
+  for (const std::vector<Goroutine>& kind : kept_) {
+    for (const Goroutine& each : kind) {
+      if (++stacks > kMostGoStacks) break;
+      shown += 1 + each.others;
+      out += "\n  " + each.header;
+      if (each.others > 0) out += " (and " + std::to_string(each.others) + " more with this stack)";
+      for (const StackFrame& frame : each.frames) out += "\n    " + frame.text();
     }
   }
-  if (omitted_ > 0) out += "\n  and " + std::to_string(omitted_) + " more";
-  const std::string start = "\nOf its " + std::to_string(count_) + " goroutines, ";
-  if (has_suspects) return start + "these run a test or wait for a lock:" + out;
-  return start + "none runs a test or waits for a lock." +
-         (out.empty() ? "" : " The first ones are:" + out);
+  if (out.empty()) return "";
+  return "\nThe stacks of " + std::to_string(shown) + " of its " + count(count_, "goroutine") +
+         ":" + out;
 }
 
 }  // namespace ordain::cluster

@@ -1,12 +1,15 @@
 // Reads the stacks that a Go test prints when it times out or deadlocks. Most are those of idle
-// goroutines, so only the tests' own and those that wait for a lock are kept.
+// goroutines, so only a few of each kind are kept, and those that bear on the hang come first.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "sim/base/stack_frames.h"
 
 namespace ordain::cluster {
 
@@ -24,24 +27,23 @@ class GoroutineDump {
   std::string text() const;  // empty, or lines that each begin with a line break
 
  private:
-  struct Frame {
-    std::string function, line;
-  };
   struct Goroutine {
     std::string header;
-    std::vector<Frame> frames{};  // without those of Go's runtime, and the middle of a deep stack
-    uint64_t others = 0;          // with the same frames
+    StackFrames frames{};  // the last one may be that of its creator
+    bool has_creator = false;
+    uint64_t others = 0;  // with the same frames
   };
+  // In the order of the report. A goroutine is "of a test" if a test's file has created it, or has
+  // one of its frames.
+  enum Kind : uint8_t { runs_test, awaits_lock, of_test, other, sleeps_in_test, sleeps, kinds };
 
   bool continue_goroutine(std::string_view line);
-  void keep(Goroutine goroutine, std::vector<Goroutine>& among);
+  void keep(Goroutine goroutine, Kind kind);
 
   bool has_begun_ = false;
   std::optional<Goroutine> current_;
-  bool skips_frame_ = false;
-  uint64_t count_ = 0, omitted_ = 0;
-  std::vector<Goroutine> of_tests_, lock_waiters_;
-  std::vector<Goroutine> first_others_;  // shown only if there are none of those
+  uint64_t count_ = 0;
+  std::array<std::vector<Goroutine>, kinds> kept_;
   std::vector<StuckTest> stuck_tests_;
 };
 

@@ -58,7 +58,11 @@ bool CommandOutput::add_busy_time(Duration time) {
   return is_first;
 }
 
-void CommandOutput::add_switches(const RecentSwitches& more) {
+// A lone command gets no input, so only its own timers and syncs can wake it.
+void CommandOutput::take_step(const ProgramOutput& step, Duration runtime) {
+  const bool is_blocked = step.wake_at == ProgramOutput::kNever && !step.is_busy;
+  blocked_since_ = is_blocked ? std::optional(blocked_since_.value_or(runtime)) : std::nullopt;
+  const RecentSwitches& more = step.switches;
   std::vector<ThreadSwitch>& last = switches_.last;
   switches_.count += more.count;
   last.insert(last.end(), more.last.begin(), more.last.end());
@@ -107,8 +111,11 @@ NodeError CommandOutput::failed_exit(const ProgramOutput& end, Duration runtime)
 NodeError CommandOutput::overdue(Duration limit) {
   std::vector<FailingTest> tests = finish();
   if (!tests.empty()) tests.push_back({"(the command did not exit)", ""});
-  return {kExitsWith0,
-          had_not_exited(limit) + ". If it is only slow, raise --time-limit." + text(tests),
+  const std::string cause = blocked_since_ ? ". It is in a deadlock: since " +
+                                                 format_seconds(blocked_since_->ns) +
+                                                 ", every thread has waited without a timeout."
+                                           : ". If it is only slow, raise --time-limit.";
+  return {kExitsWith0, had_not_exited(limit) + cause + text(tests),
           signature_of_command(tests, "hang")};
 }
 

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -42,7 +43,9 @@ class CommandOutput {
   void take(const std::string& line, EngineRules rules = {});
   // Returns whether it is the first charge.
   bool add_busy_time(Duration time);
-  void add_switches(const RecentSwitches& more);
+  // Notes the step's switches, and whether any thread can run again.
+  void take_step(const ProgramOutput& step, Duration runtime);
+  bool is_deadlocked() const { return blocked_since_.has_value(); }
   std::string lack_of_tests() const { return test_count_.lack_of_tests(); }
 
   // Each of these ends the output. The first two return the violation of kExitsWith0.
@@ -64,6 +67,7 @@ class CommandOutput {
   uint64_t last_error_number_ = 0;  // of its line, from 1
   Duration busy_time_{};
   RecentSwitches switches_;
+  std::optional<Duration> blocked_since_;
 };
 
 }  // namespace ordain::cluster

@@ -79,7 +79,7 @@ void Server::handle_deadline_of_job(Ctx& ctx) {
   command_output_.take(host_.tail().unfinished_line(), ctx.config().host.rules);
   const Duration limit = ctx.config().recovery;
   interference_.reach_time_limit(limit);
-  if (limit == ctx.config().layout->limit_before_go_timeout)
+  if (limit == ctx.config().layout->limit_before_go_timeout && !command_output_.is_deadlocked())
     throw command_output_.overdue_before_go(limit);
   throw command_output_.overdue(limit);
 }

@@ -91,12 +91,31 @@ TEST(CommandOutput, KeepsTheGoroutinesThatExplainATimeout) {
   const std::string await = "    raft.await at a_test.go:15\n";
   EXPECT_EQ(failure.reason.substr(failure.reason.find("Its output")),
             "Its output:\n  panic: test timed out after 1s\n  FAIL kv\n"
-            "Of its 54 goroutines, these run a test or wait for a lock:\n"
+            "The stacks of 53 of its 54 goroutines:\n"
             "  goroutine 7 [select]:\n" +
-                repeated(await, 6) + "    ...\n" + repeated(await, 3) +
+                repeated(await, 6) + "    ...\n" + repeated(await, 4) +
                 "    raft.TestLock.func1 at a_test.go:21\n"
                 "  goroutine 20 [semacquire]: (and 1 more with this stack)\n"
-                "    sync.(*Mutex).Lock at mutex.go:90\n    raft.(*Log).Get at log.go:9");
+                "    sync.(*Mutex).Lock\n    raft.(*Log).Get at log.go:9\n"
+                "  goroutine 9 [sleep]: (and 49 more with this stack)\n    raft.tick at raft.go:5");
+}
+
+TEST(CommandOutput, ShowsTheGoroutinesOfATestBeforeOthersAndSleepersLast) {
+  const auto goroutine = [](const std::string& call, const std::string& function,
+                            const std::string& creator) {
+    return "goroutine 5 [waiting]:\n" + call + "(0x1)\n\t/go/a.go:1\nkv." + function +
+           "()\n\t/kv/kv.go:2\ncreated by kv.F in goroutine 1\n\t/kv/" + creator + ":3\n\n";
+  };
+  std::string dump = "panic: test timed out after 1s\n";
+  for (const char letter : std::string("abcdefghi")) {
+    dump += goroutine("time.Sleep", std::string("tick_") + letter, "kv_test.go");
+    dump += goroutine("sync.(*Cond).Wait", std::string("apply_") + letter, "kv.go");
+  }
+  const std::string reason =
+      failure_with(dump + goroutine("sync.(*Cond).Wait", "Submit", "kv_test.go")).reason;
+  ASSERT_NE(reason.find("tick_a"), reason.npos);
+  EXPECT_LT(reason.find("kv.Submit at kv.go:2"), reason.find("apply_a"));
+  EXPECT_LT(reason.find("apply_a"), reason.find("tick_a"));
 }
 
 TEST(CommandOutput, ReadsPytestWithAndWithoutTracebacks) {

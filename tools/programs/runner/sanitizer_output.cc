@@ -3,10 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/stack_frames.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/base/text_encoding.h"
-#include "tools/programs/runner/code/go_table.h"
+#include "tools/programs/runner/code/elf_file.h"
 #include "tools/programs/runner/os.h"
 
 namespace ordain::runner {
@@ -43,14 +44,6 @@ std::string file_and_line(std::string_view path) {
   return std::string(name.substr(0, name.find(':', name.find(':') + 1)));
 }
 
-bool is_library_source(std::string_view path) {
-  constexpr std::string_view kFolders[] = {"/libsanitizer/", "/compiler-rt/", "/include/c++/",
-                                           "/usr/include/",  "../sysdeps/",   "../csu/",
-                                           "nptl/",          "/rustc/"};
-  return std::any_of(std::begin(kFolders), std::end(kFolders),
-                     [&](std::string_view folder) { return path.find(folder) != path.npos; });
-}
-
 // Reads "#0 [ADDRESS in] [FUNCTION] [SOURCE] [(FILE+OFFSET)] [(BuildId: HASH)]".
 ReportedFrame parse_native_frame(std::string_view line) {
   line = text_before(line, " (BuildId: ");
@@ -66,7 +59,7 @@ ReportedFrame parse_native_frame(std::string_view line) {
   const std::string_view source = without_blanks(code::bytes_from(line, at));
   if (source.find(':') != source.npos && parse_u64(source.substr(source.rfind(':') + 1))) {
     out.place = file_and_line(source);
-    out.is_own = !is_library_source(source);
+    out.is_own = StackFrame{"", std::string(source)}.is_own();
     line = line.substr(0, at);
   }
   out.function = without_blanks(replace_all(line, " <null>", ""));
@@ -77,7 +70,7 @@ ReportedFrame parse_native_frame(std::string_view line) {
 ReportedFrame parse_go_frame(std::string_view call, std::string_view source) {
   call.remove_suffix(2);
   return {std::string(call), file_and_line(without_blanks(text_before(source, " +0x"))),
-          !code::is_of_go_library(call)};
+          !is_of_go_library(call)};
 }
 
 // Returns the first stacks, which are those of the two accesses in a race. Each begins with the

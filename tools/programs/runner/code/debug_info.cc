@@ -6,6 +6,7 @@
 
 #include <memory>
 
+#include "sim/base/stack_frames.h"
 #include "sim/platform/shared_library.h"
 
 // clang-format off
@@ -44,13 +45,6 @@ const Elfutils& elfutils() {
 }
 
 std::string_view text_or_empty(const char* text) { return text != nullptr ? text : ""; }
-
-bool is_library_source(std::string_view path) {
-  return path.starts_with("/usr/include/") || path.starts_with("/usr/lib/") ||
-         path.starts_with("/rustc/") || path.starts_with("/usr/src/rustc") ||
-         path.find("/include/c++/") != path.npos || path.find("/lib/gcc/") != path.npos ||
-         path.find("/rustlib/") != path.npos;
-}
 
 // Appends the inlined functions around the address, innermost first, and then the real one. A
 // lambda lies within a function that does not contain its code, so the search skips no entry.
@@ -92,7 +86,7 @@ DebugPlace place_in_unit(Dwarf_Die& unit, uint64_t address) {
   find_frames(unit, address, 0, frames);
   if (frames.empty()) return {"", line};
   size_t at = 0;
-  while (at + 1 < frames.size() && is_library_source(line.path)) {
+  while (at + 1 < frames.size() && !StackFrame{"", std::string(line.path)}.is_own()) {
     line = line_of_call(unit, frames[at++]);
   }
   return {text_or_empty(dw.dwarf_diename(&frames[at])), line};

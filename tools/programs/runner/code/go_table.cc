@@ -104,17 +104,4 @@ SourceLine GoTable::line_at(const Function& function, uint64_t address) const {
   return {string_at(table_, path), int(runs_until(function, kLinesField, address).back().value)};
 }
 
-bool is_of_go_library(std::string_view function) {
-  constexpr std::string_view kFolders =
-      " archive bufio bytes cmp compress container context crypto database debug embed encoding "
-      "errors expvar flag fmt go hash html image index internal io iter log maps math mime net os "
-      "path plugin reflect regexp runtime slices sort strconv strings sync syscall testing text "
-      "time type unicode unique vendor weak ";
-  function = function.substr(0, function.find_first_of("[(:"));
-  const size_t slash = function.find('/'), dot = function.find('.');
-  if (dot == function.npos) return true;  // the runtime's assembly code, or the compiler's
-  const std::string folder(function.substr(0, slash != function.npos ? slash : dot));
-  return function.starts_with("type.") || kFolders.find(' ' + folder + ' ') != kFolders.npos;
-}
-
 }  // namespace ordain::runner::code

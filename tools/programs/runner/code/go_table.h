@@ -34,7 +34,4 @@ class GoTable {
   Functions functions_;
 };
 
-// Takes a full name, such as "net/http.(*conn).serve".
-bool is_of_go_library(std::string_view function);
-
 }  // namespace ordain::runner::code

@@ -1,5 +1,6 @@
 #include "tools/programs/runner/code/site_search.h"
 
+#include "sim/base/stack_frames.h"
 #include "tools/programs/runner/code/decoding.h"
 #include "tools/programs/runner/code/go_table.h"
 

@@ -59,6 +59,7 @@ struct CodePlace {
   int line = 0;
   std::string symbol{};        // the full name of the enclosing function; empty if unknown
   uint64_t symbol_offset = 0;  // from that function's start
+  bool is_own = true;          // see StackFrame
 };
 
 // Inlined code of a standard library is attributed to its caller.

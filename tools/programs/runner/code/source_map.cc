@@ -2,6 +2,7 @@
 
 #include <boost/core/demangle.hpp>
 
+#include "sim/base/stack_frames.h"
 #include "tools/programs/runner/os.h"
 
 namespace ordain::runner::code {
@@ -17,17 +18,6 @@ std::string printable_name(std::string_view name) {
   return out;
 }
 
-std::string without_brackets(std::string_view name, std::string_view open, std::string_view close) {
-  std::string out;
-  int depth = 0;
-  for (const char c : name) {
-    if (open.find(c) != open.npos) ++depth;
-    if (depth == 0) out += c;
-    if (depth > 0 && close.find(c) != close.npos) --depth;
-  }
-  return out;
-}
-
 // "example.org/kv.(*Store[...]).flush" becomes "Store.flush".
 std::string short_go_name(std::string_view full) {
   std::string name(after_last_slash(without_brackets(full, "[", "]")));
@@ -37,19 +27,11 @@ std::string short_go_name(std::string_view full) {
 
 // Removes the result type, the arguments, a suffix such as ".cold", and Rust's hash.
 std::string short_symbol(std::string_view symbol) {
-  constexpr size_t kHashLength = 19, kLongestMangled = 256;  // demangling can take exponential time
+  constexpr size_t kLongestMangled = 256;  // demangling can take exponential time
   if (!symbol.starts_with("_Z")) return std::string(symbol.substr(0, symbol.find('.')));
   if (symbol.size() > kLongestMangled) return "";
   const std::string mangled(symbol.substr(0, symbol.find(".llvm.")));
-  std::string name = without_brackets(boost::core::demangle(mangled.c_str()), "<([", ">)]");
-  name.erase(name.find_last_not_of(" &") + 1);
-  if (name.ends_with(" const")) name.erase(name.rfind(' '));
-  if (name.find("operator ") == name.npos) name.erase(0, name.rfind(' ') + 1);
-  if (const size_t hash = name.rfind("::h");
-      hash + kHashLength == name.size() && hash != name.npos && mangled.ends_with('E')) {
-    name.erase(hash);
-  }
-  return name.erase(0, name.find_first_not_of(':'));
+  return short_function_name(boost::core::demangle(mangled.c_str()));
 }
 
 CodePlace place_of(std::string_view function, SourceLine line) {
@@ -99,9 +81,11 @@ CodePlace SourceMap::find(uint64_t address, const Function* function) const {
     return place_of(short_go_name(function->name), go_.line_at(*function, address));
   }
   const DebugPlace found = debug_info_ ? debug_info_(address) : DebugPlace{};
-  const std::string name = without_brackets(found.function, "<", ">");
-  return place_of(name.empty() && function != nullptr ? short_symbol(function->name) : name,
-                  found.line);
+  std::string name = without_brackets(found.function, "<", ">");
+  if (name.empty() && function != nullptr) name = short_symbol(function->name);
+  CodePlace out = place_of(name, found.line);
+  out.is_own = StackFrame{name, std::string(found.line.path)}.is_own();
+  return out;
 }
 
 }  // namespace ordain::runner::code

@@ -66,14 +66,23 @@ void Stalls::begin_switches(const Machine& machine, uint64_t schedule) {
     switches_->add_file(file, files_[file].path, *files_[file].sites);
 }
 
+// Switches in a library are reported only until there is one in the program's own code.
 RecentSwitches Stalls::take_switches(const Machine& machine) {
   if (!switches_) return {};
   const auto [count, last] = switches_->take_recent();
+  const auto is_own = [&](const Switches::Switch& one) {
+    return !one.site || code_place(files_[one.site->file].path, one.site->offset).is_own;
+  };
+  has_own_switch_ = has_own_switch_ || std::any_of(last.rbegin(), last.rend(), is_own);
   RecentSwitches out{count};
-  for (const auto& [thread, site] : last) {
-    out.last.push_back({static_cast<uint32_t>(thread - machine.first_id + 1),
-                        site ? place_text(*site) : "in Python code, whose lines need py-spy"});
+  for (auto one = last.rbegin(); one != last.rend() && out.last.size() < RecentSwitches::kMost;
+       ++one) {
+    if (has_own_switch_ && !is_own(*one)) continue;
+    out.last.push_back(
+        {static_cast<uint32_t>(one->thread - machine.first_id + 1),
+         one->site ? place_text(*one->site) : "in Python code, whose lines need py-spy"});
   }
+  std::reverse(out.last.begin(), out.last.end());
   return out;
 }
 

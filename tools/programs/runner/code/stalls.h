@@ -70,7 +70,7 @@ class Stalls {
   std::optional<Switches> switches_;
   std::vector<ThreadStall> begun_;
   uint64_t last_request_ = 0, instant_ = 0;
-  bool needs_code_ = false;
+  bool needs_code_ = false, has_own_switch_ = false;
 
   // These three describe the running thread.
   bool blocks_trap_ = false;

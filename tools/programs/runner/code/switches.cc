@@ -15,6 +15,8 @@ constexpr uint64_t kOctavesOfHold = 8;
 constexpr int64_t kLongestHold = int64_t{1} << kOctavesOfHold;
 // An arrival at a breakpoint costs about 0.1 ms, so hot code must soon run without one.
 constexpr int kWatchedArrivals = 4;
+// In an unoptimised program, dozens of switches in a row can be in the standard library.
+constexpr size_t kRememberedSwitches = 100;
 
 bool is_held(const Thread* thread) { return thread->wait.held_turns > 0; }
 
@@ -126,7 +128,7 @@ void Switches::omit_held(Machine& machine, std::vector<Thread*>& ready) {
   if (!last || std::any_of(ready.begin(), ready.end(), is_same)) return;
   ++recent_.count;
   recent_.last.push_back(*last);
-  if (recent_.last.size() > RecentSwitches::kMost) recent_.last.pop_front();
+  if (recent_.last.size() > kRememberedSwitches) recent_.last.pop_front();
 }
 
 }  // namespace ordain::runner
