@@ -13,11 +13,13 @@ namespace {
 using NameParts = std::initializer_list<std::string_view>;
 
 bool has_any_part(std::string_view text, NameParts parts) {
-  return std::ranges::any_of(parts, [&](auto part) { return text.find(part) != text.npos; });
+  return std::any_of(parts.begin(), parts.end(),
+                     [&](auto part) { return text.find(part) != text.npos; });
 }
 
 bool has_any_prefix(std::string_view text, NameParts prefixes) {
-  return std::ranges::any_of(prefixes, [&](auto prefix) { return text.starts_with(prefix); });
+  return std::any_of(prefixes.begin(), prefixes.end(),
+                     [&](auto prefix) { return text.starts_with(prefix); });
 }
 
 bool is_library_path(std::string_view path) {
@@ -71,7 +73,7 @@ std::string StackFrame::text() const {
 }
 
 StackFrames folded_stack(const StackFrames& frames) {
-  const auto own = std::ranges::find_if(frames, &StackFrame::is_own);
+  const auto own = std::find_if(frames.begin(), frames.end(), std::mem_fn(&StackFrame::is_own));
   if (own == frames.end()) return frames;
   StackFrames out;
   if (own != frames.begin()) out.push_back({name_of_call(own[-1])});

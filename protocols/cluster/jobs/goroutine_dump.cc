@@ -1,6 +1,7 @@
 #include "protocols/cluster/jobs/goroutine_dump.h"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 #include "protocols/cluster/jobs/output_line.h"
@@ -12,6 +13,10 @@ namespace {
 
 constexpr size_t kMostStacksOfKind = 4, kMostGoStacks = 8, kMostStuckTests = 100;
 constexpr size_t kShownGoFrames = 12, kReadGoFrames = 200;  // Go prints at most 100
+
+bool has_frame(const StackFrames& frames, bool (StackFrame::*is_wanted)() const) {
+  return std::any_of(frames.begin(), frames.end(), std::mem_fn(is_wanted));
+}
 
 bool begins_dump(std::string_view line) {
   return output_line::consume(line, "panic: test timed out") ||
@@ -70,18 +75,18 @@ void GoroutineDump::finish() {
   if (!current_) return;
   Goroutine goroutine = *std::exchange(current_, {});
   StackFrames& frames = goroutine.frames;
-  const bool is_of_test = std::ranges::any_of(frames, &StackFrame::is_in_go_test);
+  const bool is_of_test = has_frame(frames, &StackFrame::is_in_go_test);
   if (goroutine.has_creator) frames.pop_back();
   std::erase_if(frames, [](const auto& frame) { return frame.function.starts_with("runtime."); });
   if (frames.empty() || frames.front().function.starts_with("testing.")) return;
-  const auto runner = std::ranges::find_if(frames, [](const StackFrame& frame) {
+  const auto runner = std::find_if(frames.begin(), frames.end(), [](const StackFrame& frame) {
     return is_listed(frame.function, {"testing.tRunner", "testing.runExample"});
   });
   const bool is_test = runner != frames.end();
   frames.erase(runner, frames.end());
   if (is_test && stuck_tests_.size() < kMostStuckTests)
     stuck_tests_.push_back({test_of_function(frames.back().function), frames.back().place});
-  if (!is_test && !is_of_test && std::ranges::none_of(frames, &StackFrame::is_own)) return;
+  if (!is_test && !is_of_test && !has_frame(frames, &StackFrame::is_own)) return;
   frames = folded_stack(frames);
   if (frames.size() > kShownGoFrames) {
     frames.erase(frames.begin() + kShownGoFrames / 2 + 1, frames.end() - (kShownGoFrames / 2 - 1));
@@ -95,7 +100,9 @@ void GoroutineDump::finish() {
 
 void GoroutineDump::keep(Goroutine goroutine, Kind kind) {
   std::vector<Goroutine>& among = kept_[kind];
-  const auto known = std::ranges::find(among, goroutine.frames, &Goroutine::frames);
+  const auto known = std::find_if(among.begin(), among.end(), [&](const Goroutine& other) {
+    return other.frames == goroutine.frames;
+  });
   if (known != among.end()) {
     ++known->others;
   } else if (among.size() < kMostStacksOfKind) {

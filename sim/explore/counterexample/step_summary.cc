@@ -316,9 +316,9 @@ class StepSummariser {
   void add_logs_and_losses(const TracedStep& step, NumberedStep& out) const {
     constexpr int kLastLogLines = 3;
     for (auto line = out.reports.begin(); line != out.reports.end(); ++line) {
+      const auto is_alike = [&](const StepReport& other) { return other.kind == line->kind; };
       if (is_listed(line->kind, {"log", "note"}) &&
-          std::ranges::count(line, out.reports.end(), line->kind, &StepReport::kind) <=
-              kLastLogLines)
+          std::count_if(line, out.reports.end(), is_alike) <= kLastLogLines)
         out.key_reports.push_back(*line);
     }
     for (StepReport& report : word_drops(programs_ ? step.drops : step.missed, out.node, names_)) {
