@@ -220,6 +220,7 @@ void write_members(JsonWriter& out, const ExploreReport& report, const Names& na
     out.counts("operations", {{"invoked", sum.invoked}, {"ok", sum.ok}});
   }
   out.field("unchecked", result.unchecked);
+  out.field("own_messages_in_one_step", result.has_own_messages);
   out.field("probes", result.probes);
   out.field("by_history", result.by_history);
   out.field("local_states", result.local_states);

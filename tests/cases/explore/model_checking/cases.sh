@@ -39,6 +39,14 @@ case_unchecked_mutant() {
   grep -q 'does not check ac5_termination' stderr
 }
 
+# The report says that nothing comes between a step and its node's messages to itself.
+case_own_messages() {
+  exits 4 "$ORDAIN" explore paxos --depth 4
+  tr -s ' \n' ' ' <stdout | grep -q 'before a node receives its message to itself'
+  exits 4 "$ORDAIN" explore paxos --depth 4 --format json
+  holds 'r["own_messages_in_one_step"]'
+}
+
 # Without bounds, the verdict is that of the highest complete search, which a command repeats.
 case_raised_bounds() {
   echo '{"protocol": "raft", "nodes": 1}' >s.json
