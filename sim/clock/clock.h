@@ -27,6 +27,15 @@ class Clock {
   Duration to_virtual(Duration local) const;
   // How long the `rest` of a timer that was set under a drift of `ppm` takes on this clock.
   Duration rescaled(Duration rest, int64_t ppm) const;
+  // Returns the deadline of a timer that has run under a drift of `ppm`, now that this clock's
+  // drift has changed. Only a timer that a slower clock has stretched follows the change, and so
+  // does `ppm`.
+  Time hastened(Time now, Time deadline, int32_t& ppm) const {
+    if (ppm >= 0 || ppm >= drift_ppm_ || deadline <= now) return deadline;
+    const Time sooner = now + rescaled(deadline - now, ppm);
+    ppm = static_cast<int32_t>(drift_ppm_);
+    return sooner < deadline ? sooner : deadline;
+  }
 
   void jump(Time now, Duration by);  // forward or backward
   void set_drift(Time now, int64_t ppm);

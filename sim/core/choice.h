@@ -27,8 +27,8 @@ enum class Stream : uint8_t { link, node, disk, clock, fault };
 enum class LinkAspect : uint8_t { delay, drop, duplicate, corrupt, duplicate_delay, burst };
 enum class DiskAspect : uint8_t { latency, stall, lying, write_error, lost, torn, read_error, rot };
 // `late`: how much later than set a timer fires; `after`: how long it runs, whatever it was set to.
-// Nothing draws these two; overrides answer them.
-enum class ClockAspect : uint8_t { skew, drift, late, after };
+// `work`: how long work or a read takes. Nothing draws these three; overrides answer them.
+enum class ClockAspect : uint8_t { skew, drift, late, after, work };
 // `skip`: 1 takes the strike away. Nothing draws it; overrides answer it.
 enum class FaultAspect : uint8_t { interval, after, target, shape, amount, duration, swarm, skip };
 

@@ -51,8 +51,16 @@ bool changes_timing(const LinkRule& rule) {
 void Network::reset(uint32_t nodes, NetworkConfig config) {
   nodes_ = nodes;
   table_.resize(nodes);
+  sent_to_self_.assign(nodes, 0);
   cuts_.resize(nodes);
   set_config(std::move(config));
+}
+
+Duration Network::send_to_self(NodeId node, const Choices& choices) {
+  const Site site{Stream::link, static_cast<uint8_t>(LinkAspect::delay), node.value, node.value,
+                  ++sent_to_self_[node.value]};
+  return Duration{static_cast<int64_t>(
+      std::min(choices.overridden(site, 0), static_cast<uint64_t>(kForever.ns)))};
 }
 
 void Network::set_config(NetworkConfig config) {

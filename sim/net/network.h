@@ -70,7 +70,11 @@ class Network {
   bool cut_at_arrival(NodeId from, NodeId to) const { return cuts_.dropped(from, to); }
 
   void prefetch(NodeId from) const { table_.prefetch(from); }
-  uint32_t last_number(NodeId from, NodeId to) const { return table_.last(from, to); }
+  uint32_t last_number(NodeId from, NodeId to) const {
+    return from == to ? sent_to_self_[from.value] : table_.last(from, to);
+  }
+  // Counts a node's message to itself, and returns the delay that an override gives it.
+  Duration send_to_self(NodeId node, const Choices& choices);
 
   Cuts& cuts() { return cuts_; }
   const Cuts& cuts() const { return cuts_; }
@@ -121,6 +125,7 @@ class Network {
   bool limits_bandwidth_ = false;
   Duration shortest_;  // of config_.all.delay
   LinkTable table_;
+  std::vector<uint32_t> sent_to_self_;  // apart from table_, where links may share a counter
   Ports ports_;
   Cuts cuts_;
   // The last result of combined(), and the rules that it came from as bits (0: unknown).

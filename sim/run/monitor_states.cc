@@ -84,7 +84,8 @@ void Monitor::diagnose_violations(const World& world) {
   }
 }
 
-// A node's messages to itself belong to the step that sent them, as in the model checker.
+// A node's messages to itself belong to the step that sent them, as in the model checker. An
+// override that delays one must not show an invariant the states within that step.
 void Monitor::check_states(const World& world) {
   inspect(world);
   if (checks_idleness_) inspect_for_idleness(world);
@@ -92,7 +93,7 @@ void Monitor::check_states(const World& world) {
     const std::vector<World::Enabled> events = world.enabled();
     return std::any_of(events.begin(), events.end(), [&](const World::Enabled& event) {
       return event.kind == PendingKind::message && event.from == event.node &&
-             event.time <= world.now();
+             (event.time <= world.now() || event.is_postponed);
     });
   });
 }

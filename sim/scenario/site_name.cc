@@ -21,7 +21,7 @@ const std::vector<std::string>& aspects(Stream stream) {
                                              "duplicate_delay", "burst"};
   static const std::vector<std::string> disk{"latency", "stall", "lying",      "write_error",
                                              "lost",    "torn",  "read_error", "rot"};
-  static const std::vector<std::string> clock{"skew", "drift", "late", "after"};
+  static const std::vector<std::string> clock{"skew", "drift", "late", "after", "work"};
   static const std::vector<std::string> fault{"interval", "after",    "target", "shape",
                                               "amount",   "duration", "swarm",  "skip"};
   static const std::vector<std::string> none;
@@ -42,7 +42,7 @@ const std::vector<std::string>& aspects(Stream stream) {
 
 static_assert(static_cast<int>(LinkAspect::burst) == 5);
 static_assert(static_cast<int>(DiskAspect::rot) == 7);
-static_assert(static_cast<int>(ClockAspect::after) == 3);
+static_assert(static_cast<int>(ClockAspect::work) == 4);
 static_assert(static_cast<int>(FaultAspect::skip) == 7);
 
 // Whether the choice's value is a time in nanoseconds.

@@ -6,6 +6,7 @@
 //   clock n2 drift         how wrong a clock is from the start
 //   clock n2#3 late        how late the third timer that n2 set fires
 //   clock n2#3 after       how long it runs, whatever it was set to
+//   clock n2#3 work        how long the third piece of work or read of n2 takes
 //   fault 2#1 target       strike 1 of fault 2, as they stand in the scenario, from 0
 //
 // Values are numbers; where they are times, durations ("40ms": the excess over the shortest delay).

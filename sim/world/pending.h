@@ -34,6 +34,7 @@ inline constexpr uint8_t kArrived = 4;
 inline constexpr uint8_t kReceived = 8;
 inline constexpr uint8_t kAwaited = 16;     // its delivery may trigger a fault
 inline constexpr uint8_t kHeldByName = 32;  // a story holds this one message
+inline constexpr uint8_t kPostponed = 64;   // an override delays this message to the node itself
 
 // These events have flags instead of kinds, so that users' switches over PendingKind stay complete.
 inline constexpr uint8_t kProgramExit = 1;       // with PendingKind::restart

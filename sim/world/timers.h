@@ -61,6 +61,8 @@ class NodeTimers {
   }
   // How often a timer of this node was set, this time included: what its lateness is named by.
   uint64_t count_set() { return ++set_; }
+  // The same for its work and reads.
+  uint64_t count_work() { return ++work_; }
 
  private:
   static constexpr uint32_t kFew = 8;
@@ -77,7 +79,7 @@ class NodeTimers {
   // With many timers: the first place of each hash, then for each place the next of its hash.
   std::vector<uint32_t> chains_;
   uint32_t next_looked_at_ = 0;
-  uint64_t set_ = 0;
+  uint64_t set_ = 0, work_ = 0;
 };
 
 }  // namespace ordain

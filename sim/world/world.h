@@ -98,7 +98,8 @@ class World {
     const Payload* message = nullptr;  // of kind message
     uint8_t timer = 0;                 // of kind timer
     uint16_t channel = 0;
-    uint64_t number = 0;  // message: n on its link; timer: its key
+    uint64_t number = 0;        // message: n on its link; timer: its key
+    bool is_postponed = false;  // see kPostponed
   };
   // Everything that may happen next, in the order in which it was caused.
   std::vector<Enabled> enabled() const;

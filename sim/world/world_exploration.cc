@@ -25,6 +25,7 @@ std::vector<World::Enabled> World::waiting() const {
           pending.incarnation != population_.status(pending.node).incarnation)
         continue;  // a crash has discarded it
       event.message = &pending.payload;
+      event.is_postponed = (pending.flags & kPostponed) != 0;
     } else if (pending.kind == PendingKind::disk_write &&
                pending.incarnation != population_.status(pending.node).incarnation) {
       continue;  // its node has crashed since: nothing comes of it

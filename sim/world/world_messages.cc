@@ -33,7 +33,10 @@ void World::send_to_self(Effect& effect) {
   const auto on_sent = [&](uint32_t number) -> uint8_t {
     return observer_ ? note_send(effect.to, effect, number) : 0;
   };
-  Pending& sent = env_.queue[transport_.send_to_self(env_, effect, on_sent)];
+  const Duration delay = transport_.network().send_to_self(effect.to, env_.choices);
+  const uint32_t slot = transport_.send_to_self(env_, effect, delay, on_sent);
+  Pending& sent = env_.queue[slot];
+  if (delay.ns > 0) sent.flags |= kPostponed;
   if (env_.rules.has(quirk::own_messages_survive_crashes)) return;
   sent.flags |= kArrived;
   sent.incarnation = incarnation(sent.node);
@@ -44,7 +47,8 @@ void World::notify(NodeId node, Payload message) {
   Effect effect;
   effect.to = node;
   effect.payload = std::move(message);
-  const uint32_t slot = transport_.send_to_self(env_, effect, [](uint32_t) { return kArrived; });
+  const uint32_t slot =
+      transport_.send_to_self(env_, effect, {}, [](uint32_t) { return kArrived; });
   env_.queue[slot].incarnation = incarnation(node);
 }
 

@@ -53,6 +53,7 @@ void NodeDisk::report(Environment& env, DiskFault fault, uint64_t number) const 
 }
 
 void NodeDisk::read(Environment& env, const Effect& effect, Timers& timers) {
+  if (timers.set_by_override(env, node_, effect)) return;
   const auto bytes = static_cast<uint64_t>(effect.delay.ns);
   const Time done = env.now() + disk.transfer(env.now(), bytes, config_);
   const uint32_t place = timers.set_exactly(env, node_, effect, done);

@@ -20,6 +20,7 @@ Duration Timers::overridden_wait(const Choices& choices, NodeId node, uint64_t n
 uint32_t Timers::set_exactly(Environment& env, NodeId node, const Effect& effect, Time deadline) {
   const uint32_t place = claim(env, node, effect, TimerSlot::State::armed);
   timers_[node.value][place].drift_ppm = 0;
+  timers_[node.value][place].nth = 0;  // an earlier timer in this place may have been late
   move(env, node, place, deadline);
   return place;
 }
@@ -41,11 +42,9 @@ void Timers::hasten(Environment& env, NodeId node, const Clock& clock) {
   NodeTimers& timers = timers_[node.value];
   for (uint32_t place = 0; place < timers.slots().size(); ++place) {
     TimerSlot& timer = timers[place];
-    const bool is_stretched = timer.drift_ppm < 0 && timer.drift_ppm < clock.drift_ppm();
-    if (timer.state != TimerSlot::State::armed || !is_stretched || timer.deadline <= now) continue;
-    const Time sooner = now + clock.rescaled(timer.deadline - now, timer.drift_ppm);
-    timer.drift_ppm = static_cast<int32_t>(clock.drift_ppm());
-    move(env, node, place, std::min(sooner, timer.deadline));
+    if (timer.state != TimerSlot::State::armed) continue;
+    const Time deadline = clock.hastened(now, timer.deadline, timer.drift_ppm);
+    if (deadline < timer.deadline) move(env, node, place, deadline);
   }
 }
 
@@ -77,7 +76,16 @@ const TimerSlot& Timers::fire(Environment& env, uint32_t slot) {
   return timer;
 }
 
+bool Timers::set_by_override(Environment& env, NodeId node, const Effect& effect) {
+  const Site site{Stream::clock, static_cast<uint8_t>(ClockAspect::work), node.value, 0,
+                  timers_[node.value].count_work()};
+  const uint64_t ns = std::min(env.choices.overridden(site, 0), static_cast<uint64_t>(kForever.ns));
+  if (ns > 0) set_exactly(env, node, effect, env.now() + Duration{static_cast<int64_t>(ns)});
+  return ns > 0;
+}
+
 void Timers::add_task(Environment& env, NodeId node, const Effect& effect, Ratio pace) {
+  if (set_by_override(env, node, effect)) return;
   const uint32_t place = claim(env, node, effect, TimerSlot::State::work);
   const NodeId machine = env.groups->first_on_host(node);
   auto found = processors_.find(machine);

@@ -56,6 +56,8 @@ class Timers {
   // Lets the timers that were set under a slower clock run out at the clock's current rate.
   void hasten(Environment& env, NodeId node, const Clock& clock);
 
+  // Counts a task or a read. If an override gives its length, sets its timer and returns true.
+  bool set_by_override(Environment& env, NodeId node, const Effect& effect);
   // `pace` is the part of its speed that faults leave to the node's machine.
   void add_task(Environment& env, NodeId node, const Effect& effect, Ratio pace);
   void set_pace(Environment& env, NodeId node, Ratio pace);

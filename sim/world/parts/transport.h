@@ -40,12 +40,12 @@ class Transport {
   // follows each copy that enters the queue. Returns whether a partition has dropped the message.
   template <class OnSent, class OnQueued>
   bool send(Environment& env, NodeId from, Effect& send, OnSent on_sent, OnQueued on_queued);
-  // A node's message to itself arrives at once, and uses no link. Returns its slot.
+  // A node's message to itself uses no link. Returns its slot.
   template <class OnSent>
-  uint32_t send_to_self(Environment& env, Effect& send, OnSent on_sent) {
-    note_sent(env, send.to, send, 0, {});
+  uint32_t send_to_self(Environment& env, Effect& send, Duration delay, OnSent on_sent) {
+    note_sent(env, send.to, send, 0, delay);
     const uint8_t flags = on_sent(0);
-    return transmit(env, send.to, send.to, send.channel, std::move(send.payload), 0, {}, flags);
+    return transmit(env, send.to, send.to, send.channel, std::move(send.payload), 0, delay, flags);
   }
   // Returns the slot of the copy.
   uint32_t duplicate(Environment& env, const Pending& message, Duration delay);
