@@ -9,7 +9,6 @@
 #include "sim/core/disk_misuse.h"
 #include "sim/core/node_error.h"
 #include "sim/core/node_undecided.h"
-#include "sim/explore/counterexample/late_timers.h"
 #include "sim/story/story.h"
 #include "sim/world/byzantine_nodes.h"
 #include "sim/world/handler_call.h"
@@ -24,7 +23,7 @@ SteppedCluster::SteppedCluster(const RunSpec& spec, Cast cast)
       population_(std::move(cast.tables), groups_),
       rules_(spec.rules()),
       story_(spec.story),
-      first_clocks_(size()),
+      first_clocks_(size(), Clock(spec.clocks.skew_low, spec.clocks.drift_low_ppm)),
       nodes_(size()),
       links_(size_t{size()} * size()) {
   disk_.budget = spec.disk.budget;
@@ -39,7 +38,8 @@ SteppedCluster::SteppedCluster(const RunSpec& spec, Cast cast)
   Network network;
   network.reset(size(), spec.network);
   for (uint32_t i = 0; i < links_.size(); ++i) {
-    links_[i].shortest = network.link(NodeId(i / size()), NodeId(i % size())).delay.shortest();
+    const NodeId from(i / size()), to(i % size());
+    if (from != to) links_[i].shortest = network.link(from, to).delay.shortest();
   }
   for (const FaultRule& rule : spec.faults) {
     if (rule.action.as<faults::Byzantine>() != nullptr) byzantine_rules_.push_back(rule);
@@ -102,9 +102,10 @@ void SteppedCluster::start(const Step& first, Timetable* timetable) {
     Node& node = nodes_[id.value];
     node.damaged = false;
     node.starts = node.action = 0;
-    node.timers_set = 0;
+    node.timers_set = node.work_begun = 0;
     node.timers.clear();
     node.clock = first_clocks_[id.value];
+    node.drifts.clear();
     if (population_.table(id).uses_disk()) node.barrier.emplace();
     std::fill_n(population_.means(id).picks, population_.table(id).pick_count(), 0);
   }
@@ -161,17 +162,6 @@ void SteppedCluster::receive(NodeId id, NodeId from, uint16_t channel, const Pay
          [&](const HandlerCall& call) { call.deliver(payload, groups_[channel].inside(from)); });
 }
 
-// A node that never stops sending to itself is cut short. The timed run then differs.
-void SteppedCluster::handle_own_messages() {
-  constexpr size_t kMostInOneStep = 10'000;
-  for (size_t i = 0; i < std::min(own_messages_.size(), kMostInOneStep); ++i) {
-    const OwnMessage own = std::move(own_messages_[i]);
-    ++events_;
-    if (nodes_[own.node.value].up) receive(own.node, own.node, own.channel, own.payload);
-  }
-  own_messages_.clear();
-}
-
 void SteppedCluster::deliver(const Step& step, Time at, size_t place) {
   begin(step, at);
   std::vector<Message>& in_flight = links_[step.from.value * size() + step.node.value].in_flight;
@@ -205,7 +195,8 @@ void SteppedCluster::fire(const Step& step, Time at, size_t place) {
   const Timer timer = timers[place];
   timers.erase(timers.begin() + static_cast<ptrdiff_t>(place));
   if (timer.works) processors_of(step.node).finish(step.node, static_cast<uint32_t>(timer.nth));
-  if (timetable_ != nullptr) timetable_->fires(step.node, timer.nth, at - timer.deadline);
+  if (timetable_ != nullptr)
+    timetable_->fires(step.node, timer.aspect, timer.nth, lateness(step.node, timer));
   if (timetable_ != nullptr && step.is_of_action()) timetable_->actions[step.key].began = at;
   handle(step.node, timer.channel,
          [&](const HandlerCall& call) { call.timer(timer.name, timer.key); });
@@ -245,6 +236,7 @@ void SteppedCluster::inject(const Step& fault, Time at) {
     if (fault.kind == Step::Kind::crash && node.up) stop(id);
     if (fault.kind == Step::Kind::restart && !node.up) restart(id);
     if (fault.kind == Step::Kind::clock) change_clock(node.clock, fault, at);
+    if (fault.kind == Step::Kind::clock && fault.change == ClockChange::drift) follow_drift(node);
     if (fault.kind == Step::Kind::wipe && !node.up && node.barrier && may_damage(id)) {
       node.barrier->disk.wipe();
       node.damaged = true;
@@ -295,6 +287,7 @@ void SteppedCluster::stop(NodeId id) {
   node.action = 0;
   node.stopped = now_;
   node.timers.clear();
+  forget_own_messages(id);
   if (!processors_.empty()) {
     processors_of(id).give_up_all(now_, id);
     follow_plan(processors_of(id));
@@ -361,93 +354,15 @@ void SteppedCluster::send(NodeId id, Effect& effect) {
   ++events_;
   bytes_sent_ += effect.payload.bytes();
   nodes_[id.value].sender = step_->id;
-  if (effect.to == id) {
-    return own_messages_.push_back({id, effect.channel, std::move(effect.payload)});
-  }
   Link& link = links_[id.value * size() + effect.to.value];
+  ++link.sent;
+  if (effect.to == id && !own_message_waits(id))
+    return own_messages_.push_back({id, effect.channel, std::move(effect.payload)});
   if (timetable_ != nullptr && population_.is_faulty(id))
-    timetable_->is_sent_by_liar({id, effect.to, link.sent + 1}, effect.payload);
+    timetable_->is_sent_by_liar({id, effect.to, link.sent}, effect.payload);
   const uint32_t life = std::max(node(effect.to).starts, 1U);
-  link.in_flight.push_back({std::move(effect.payload), now_ + link.shortest, ++link.sent, step_->id,
-                            life, effect.channel});
-}
-
-void SteppedCluster::set_timer(NodeId id, const Effect& effect) {
-  cancel_timer(id, effect);
-  Node& node = nodes_[id.value];
-  if (effect.kind == EffectKind::read && !node.barrier) refuse_missing_disk();
-  Timer timer{effect.number,
-              0,
-              now_,
-              effect.channel,
-              effect.name,
-              effect.kind != EffectKind::set_timer,
-              effect.kind == EffectKind::work};
-  timer.nth = timer.exact ? ++exact_timers_set_ : ++node.timers_set;
-  if (timer.works) {
-    Processors& processors = processors_of(id);
-    timer.deadline =
-        processors.done_at(now_, processors.add(now_, id, exact_timers_set_, effect.delay));
-  } else if (!timer.exact) {
-    timer.deadline = now_ + std::clamp(node.clock.to_virtual(effect.delay), Duration{}, kForever);
-  }
-  if (node.punctual) timer.latest = timer.deadline + kNegligibleDelay / 2;
-  if (timer.exact) timer.latest = timer.deadline;
-  node.timers.push_back(timer);
-}
-
-void SteppedCluster::cancel_timer(NodeId id, const Effect& effect) {
-  std::vector<Timer>& timers = nodes_[id.value].timers;
-  const auto found = std::find_if(timers.begin(), timers.end(), [&](const Timer& timer) {
-    return timer.name == effect.name && timer.key == effect.number &&
-           timer.channel == effect.channel;
-  });
-  if (found == timers.end()) return;
-  const Timer timer = *found;
-  timers.erase(found);
-  if (timer.works) {
-    processors_of(id).give_up(now_, id, static_cast<uint32_t>(timer.nth));
-    follow_plan(processors_of(id));
-  }
-  abandon_timer(id, timer);
-}
-
-void SteppedCluster::abandon_timer(NodeId id, const Timer& timer) {
-  if (timetable_ == nullptr || timer.exact) return;
-  const Duration overdue = now_ - timer.deadline;
-  if (node(id).punctual) return timetable_->fires(id, timer.nth, overdue + nanoseconds(1));
-  timetable_->does_not_fire(id, timer.nth, overdue);
-}
-
-Processors& SteppedCluster::processors_of(NodeId id) {
-  return processors_.try_emplace(groups_.first_on_host(id), 1).first->second;
-}
-
-void SteppedCluster::follow_plan(const Processors& processors) {
-  for (const Processors::Work& work : processors.work()) {
-    for (Timer& timer : nodes_[work.node.value].timers) {
-      if (timer.works && timer.nth == work.number) {
-        timer.latest = timer.deadline = processors.done_at(now_, work);
-      }
-    }
-  }
-}
-
-std::pair<const SteppedCluster::Timer*, NodeId> SteppedCluster::first_urgent_timer() const {
-  const Timer* first = nullptr;
-  NodeId owner;
-  for (NodeId id(0); id.value < size(); ++id.value) {
-    if (exact_timers_set_ == 0 && !node(id).punctual) continue;
-    for (const Timer& timer : node(id).timers) {
-      if (timer.latest == Time::max()) continue;
-      if (first == nullptr ||
-          std::pair(timer.latest, timer.nth) < std::pair(first->latest, first->nth)) {
-        first = &timer;
-        owner = id;
-      }
-    }
-  }
-  return {first, owner};
+  link.in_flight.push_back({std::move(effect.payload), now_ + link.shortest, link.sent, step_->id,
+                            life, effect.channel, false, false, events_});
 }
 
 // Notes that the node's timers and its write have not ended by now.

@@ -20,13 +20,17 @@ class SteppedCluster : private Strategy {
  public:
   struct Timer {
     uint64_t key = 0;
-    uint64_t nth = 0;  // among the node's timers, or among all exact ones
+    uint64_t nth = 0;  // among the node's timers or its free work, or among all exact timers
     Time deadline;
     uint16_t channel = 0;
     uint8_t name = 0;
-    bool exact = false;  // it ends work or a read, which no override can postpone
+    bool exact = false;  // it ends work or a read, which cannot be postponed
     bool works = false;
-    Time latest = Time::max();  // no other step may happen from then on
+    Time latest = Time::max();               // no other step may happen from then on
+    ClockAspect aspect = ClockAspect::late;  // of the override that postpones it
+    Time asked{};                            // the deadline before any change of the clock's drift
+    int32_t drift_ppm = 0;                   // of the clock when it was set
+    uint32_t drifts = 0;                     // how many of the node's `drifts` there were by then
   };
   struct Message {
     Payload payload;
@@ -37,6 +41,7 @@ class SteppedCluster : private Strategy {
     uint16_t channel = 0;
     bool copy = false;
     bool missed = false;  // with synchrony: it may have arrived while the receiver was down
+    uint64_t event = 0;   // of its sending
 
     bool is_optional() const { return copy || missed; }
   };
@@ -51,12 +56,13 @@ class SteppedCluster : private Strategy {
     bool damaged = false;
     bool punctual = false;  // its timers cannot be delayed
     uint32_t starts = 0;
-    uint64_t timers_set = 0;
+    uint64_t timers_set = 0, work_begun = 0;
     std::vector<Timer> timers;
     Clock clock;
-    std::optional<Barrier> barrier;  // none: it has no disk
-    uint64_t write = 0;              // the number of the write in progress
-    uint32_t writer = 0;             // the step that began that write
+    std::vector<std::pair<Time, Clock>> drifts;  // the clock after each change of its drift
+    std::optional<Barrier> barrier;              // none: it has no disk
+    uint64_t write = 0;                          // the number of the write in progress
+    uint32_t writer = 0;                         // the step that began that write
     Time write_began;
     uint32_t sender = 0;  // the latest step in which it sent a message
     Time stopped;
@@ -78,6 +84,8 @@ class SteppedCluster : private Strategy {
 
   // Takes effect at the next start. The list has a flag for each node; empty: none is punctual.
   void set_punctual(const std::vector<bool>& nodes);
+  // Lets work and reads end at any moment, as in the model checker.
+  void free_work(bool free) { frees_work_ = free; }
   // Starts all nodes at time 0. From then on `timetable`, if not null, notes what happens.
   void start(const Step& first, Timetable* timetable);
   // Each of these takes one step, which must be possible, at `at`. `place` is the index of the
@@ -106,6 +114,12 @@ class SteppedCluster : private Strategy {
   Time now() const { return now_; }
   const Node& node(NodeId id) const { return nodes_[id.value]; }
   const Link& link(NodeId from, NodeId to) const { return links_[from.value * size() + to.value]; }
+  // Returns the oldest of the node's messages to itself that wait for a step of their own, or null.
+  const Message* waiting_message(NodeId id) const {
+    return link(id, id).in_flight.empty() ? nullptr : &link(id, id).in_flight.front();
+  }
+  bool has_waiting_message() const;
+  bool has_exact_timers() const { return exact_timers_set_ > 0; }
   const Clock& faultless_clock(NodeId id) const { return first_clocks_[id.value]; }
   bool may_damage(NodeId id) const;
   // Returns the exact or punctual timer that is due first, and its node; or null.
@@ -132,7 +146,9 @@ class SteppedCluster : private Strategy {
   template <class Handler>
   void handle(NodeId id, uint16_t heard, Handler&& handler);
   void receive(NodeId id, NodeId from, uint16_t channel, const Payload& payload);
+  bool own_message_waits(NodeId id);
   void handle_own_messages();
+  void forget_own_messages(NodeId id);
   void corrupt_servers();
   void tell_lies(const Step& delivery, Message& message);
   void boot(NodeId id);
@@ -142,6 +158,8 @@ class SteppedCluster : private Strategy {
   void send(NodeId id, Effect& effect);
   void set_timer(NodeId id, const Effect& effect);
   void cancel_timer(NodeId id, const Effect& effect);
+  void follow_drift(Node& node);
+  Duration lateness(NodeId id, const Timer& timer) const;
   Processors& processors_of(NodeId id);
   void follow_plan(const Processors& processors);
   void abandon_timer(NodeId id, const Timer& timer);
@@ -160,6 +178,7 @@ class SteppedCluster : private Strategy {
   std::vector<Clock> first_clocks_;
   Choices choices_;
   std::optional<Synchrony> synchrony_;
+  bool frees_work_ = false;
 
   Time now_;
   std::vector<Node> nodes_;

@@ -56,7 +56,8 @@ bool Minimiser::remove() {
   for (size_t before = best_.size() + 1; best_.size() < before;) {
     before = best_.size();
     attempt(without_waits(best_), Fallback::none, best_.size());  // punctual timers fill a wait
-    make_writes_instant();
+    make_instant(&StepPick::is_waiting_message);
+    make_instant(&StepPick::is_slow_write);
     remove_in_halves([](const Step& step) { return !step.has_cause(); }, true);
     remove_in_halves([](const Step&) { return true; }, false);
   }
@@ -86,13 +87,13 @@ void Minimiser::remove_activities() {
   }
 }
 
-// An instant write needs no step. Tries all writes, then those of each node, then single ones.
-void Minimiser::make_writes_instant() {
+// An instant write or message needs no step. Tries all, then those of each node, then single ones.
+void Minimiser::make_instant(bool (StepPick::*waits)() const) {
   const auto try_instant = [&](const Selects& begins) {
     StepList steps = best_;
     bool any = false;
     for (Step& step : steps) {
-      if (begins(step) && erase_picks(step, std::mem_fn(&StepPick::is_slow_write))) any = true;
+      if (begins(step) && erase_picks(step, std::mem_fn(waits))) any = true;
     }
     return any && attempt(std::move(steps), Fallback::newest, best_.size());
   };

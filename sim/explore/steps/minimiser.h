@@ -28,7 +28,7 @@ class Minimiser {
 
   bool attempt(StepList steps, Fallback fallback, size_t longest);
   bool attempt_without(const Selects& goes);
-  void make_writes_instant();
+  void make_instant(bool (StepPick::*waits)() const);
   void remove_activities();
   void remove_in_halves(const Selects& is_unit, bool with_effects);
   void mark(uint32_t id);

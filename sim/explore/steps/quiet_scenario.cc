@@ -90,6 +90,27 @@ DiskConfig quiet_disk(const DiskConfig& disk, const StepList& steps) {
   return out;
 }
 
+// A node behind the clients has no name, so its clock becomes the default, and all others are
+// listed.
+ClockConfig quiet_clocks(const std::vector<ClockSetting>& wrong, const Groups& nodes) {
+  const auto has_name = [&](NodeId node) { return nodes.find(nodes.name(node)) == node; };
+  ClockConfig out;
+  for (const ClockSetting& clock : wrong) {
+    if (has_name(clock.node)) {
+      out.nodes.push_back(clock);
+      continue;
+    }
+    out.skew_low = out.skew_high = clock.skew;
+    out.drift_low_ppm = out.drift_high_ppm = clock.drift_ppm;
+  }
+  const bool has_default = out.nodes.size() < wrong.size();
+  for (NodeId node(0); has_default && has_name(node); ++node.value) {
+    const auto is_its = [&](const ClockSetting& clock) { return clock.node == node; };
+    if (std::none_of(wrong.begin(), wrong.end(), is_its)) out.nodes.push_back({node, {}, 0});
+  }
+  return out;
+}
+
 void set_unless_empty(Value& tree, const char* key, Value value) {
   tree.erase(key);
   if (!value.items.empty()) tree.set(key, std::move(value));
@@ -180,6 +201,11 @@ std::vector<LinkRules> link_rules(const Scenario& original, const Scenario& fail
   std::vector<LinkRules> out(size_t{nodes} * nodes);
   for (uint32_t i = 0; i < out.size(); ++i) {
     const std::pair link{NodeId(i / nodes), NodeId(i % nodes)};
+    if (link.first == link.second) {
+      out[i].longest = recording.longest_wait;
+      out[i].waits_for_younger = recording.overtook.contains(link);
+      continue;
+    }
     const LinkConfig& config = network.link(link.first, link.second);
     const LinkRules own = rules_of_config(config);
     out[i].loses = may_lose && (everywhere.loses || own.loses || recording.lost.count(link) > 0);
@@ -242,15 +268,11 @@ Scenario quiet_scenario(const Scenario& failing, const Recording& recording, boo
   if (Value* regions = tree.find("regions")) {
     for (Value& region : regions->items) region.erase("latency");
   }
-  ClockConfig clocks;
-  for (const ClockSetting& clock : recording.clocks) {  // a node behind the clients has no name
-    if (failing.nodes.find(failing.nodes.name(clock.node)) == clock.node)
-      clocks.nodes.push_back(clock);
-  }
   set_unless_empty(tree, "network",
                    write_network(quiet_links(failing.network, heals), failing.nodes));
   set_unless_empty(tree, "disk", write_disk(quiet_disk(failing.disk, recording.steps)));
-  set_unless_empty(tree, "clocks", write_clocks(clocks, failing.nodes));
+  set_unless_empty(tree, "clocks",
+                   write_clocks(quiet_clocks(recording.clocks, failing.nodes), failing.nodes));
   shrinking::exclude_properties(tree, timed_properties(failing, registry));
   if (!heals) {
     tree.set("liveness", Value::boolean(false));

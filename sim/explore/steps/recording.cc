@@ -1,6 +1,7 @@
 #include "sim/explore/steps/recording.h"
 
 #include <algorithm>
+#include <deque>
 #include <map>
 #include <optional>
 #include <tuple>
@@ -16,7 +17,7 @@ namespace {
 std::optional<Step::Kind> step_begun_by(const TraceEvent& event, bool first) {
   switch (event.kind) {
     case EventKind::deliver:
-      return event.peer != event.node ? std::optional(Step::Kind::deliver) : std::nullopt;
+      return Step::Kind::deliver;
     case EventKind::timer:
       return Step::Kind::timer;
     case EventKind::durable:
@@ -47,7 +48,8 @@ class StepRecorder {
         run_(spec, seed, {.record_trace = true, .choices = most > 0 ? &choices_ : nullptr}),
         latest_(run_.world().size()),
         writer_(run_.world().size()),
-        clocks_(run_.world().size()) {}
+        clocks_(run_.world().size()),
+        own_(run_.world().size()) {}
 
   Recording record(Until until) {
     take_start();
@@ -63,6 +65,7 @@ class StepRecorder {
     if (run_.core().empty()) out_.before_healing = out_.steps.size();
     for (NodeId node(0); node.value < world.size(); ++node.value) {
       if (world.is_faulty(node)) out_.byzantine.push_back(node);
+      for (const OwnMessage& message : own_[node.value]) note_wait(message, world.now());
     }
     for (const StruckFault& fault : world.struck()) {
       if (chosen_lie(fault) && fault.messages > 0) out_.lies.push_back(fault.action);
@@ -87,6 +90,13 @@ class StepRecorder {
     ChosenLies lies{};
   };
 
+  struct OwnMessage {
+    uint32_t by = 0;
+    size_t pick = 0;     // its place among the picks of that step
+    uint64_t begun = 0;  // the steps before it
+    Time at{};
+  };
+
   void take_start() {
     out_.steps.emplace_back();
     picks_.emplace_back();
@@ -96,6 +106,7 @@ class StepRecorder {
             event.node, {static_cast<int64_t>(event.a)}, static_cast<int64_t>(event.b)});
         clocks_[event.node.value] = Clock(clock.skew, clock.drift_ppm);
       }
+      take_own_send(event);
       take_effect(event);
     }
     take_choices();
@@ -103,15 +114,62 @@ class StepRecorder {
 
   void take_events() {
     const std::vector<TraceEvent>& events = run_.world().trace().events();
+    const TraceEvent* previous = nullptr;  // that has begun a step
     for (const TraceEvent& event : events) {
       const std::optional<Step::Kind> kind = step_begun_by(event, &event == events.data());
-      out_.count += kind || (&event == events.data() && is_story_event(event)) ? 1 : 0;
+      if (kind == Step::Kind::deliver && event.peer == event.node && !has_waited(event)) continue;
+      const bool counts = kind || (&event == events.data() && is_story_event(event));
+      const bool repeats = kind && is_same_fault(std::exchange(previous, &event), event);
+      out_.count += counts ? 1 : 0;
+      begun_ += counts && !repeats ? 1 : 0;
+      if (kind == Step::Kind::crash) {
+        for (const OwnMessage& lost : std::exchange(own_[event.node.value], {}))
+          note_wait(lost, event.time);
+      }
+      if (spec_.story && out_.count <= most_) take_hook_call(event);
+      take_own_send(event);
       if (out_.count > most_) continue;
-      if (spec_.story) take_hook_call(event);
-      kind ? add_step(*kind, event) : take_effect(event);
+      if (repeats) {
+        latest_[event.node.value] = out_.steps.back().id;
+      } else {
+        kind ? add_step(*kind, event) : take_effect(event);
+      }
       if (spec_.story) take_fired_timer(event);
     }
     if (out_.count <= most_) take_choices();
+  }
+
+  // A fault has an event for each node of a machine, and is one step.
+  bool is_same_fault(const TraceEvent* previous, const TraceEvent& event) const {
+    const Groups& groups = run_.world().groups();
+    return previous != nullptr && previous->kind == event.kind && previous->node < event.node &&
+           groups.first_on_host(previous->node) == groups.first_on_host(event.node);
+  }
+
+  void take_own_send(const TraceEvent& event) {
+    if (event.kind != EventKind::send || event.peer != event.node) return;
+    const uint32_t by = latest_[event.node.value];
+    own_[event.node.value].push_back({by, picks_[by].size(), begun_, event.time});
+    if (out_.count <= most_)
+      next_pick(picks_[by], own_message_site(event.node), out_.steps[by].node);
+  }
+
+  // Returns whether the delivery of a node's message to itself is a step.
+  bool has_waited(const TraceEvent& event) {
+    std::deque<OwnMessage>& pending = own_[event.node.value];
+    if (pending.empty()) return false;  // older engines deliver what a crash should have discarded
+    const OwnMessage message = pending.front();
+    pending.pop_front();
+    sent_[{{event.node, event.node}, event.a}] = {message.by, 0, event.time};
+    return note_wait(message, event.time);
+  }
+
+  // Returns whether the message, which has not arrived before `now`, needs a step of its own.
+  bool note_wait(const OwnMessage& message, Time now) {
+    if (message.begun == begun_ && message.at == now) return false;
+    out_.longest_wait = std::max(out_.longest_wait, now - message.at);
+    if (out_.count <= most_) picks_[message.by][message.pick].value = 1;
+    return true;
   }
 
   void take_hook_call(const TraceEvent& event) {
@@ -119,6 +177,7 @@ class StepRecorder {
     if (hook_calls_ == calls.size() || calls[hook_calls_].event != event.number) return;
     const StoryProgress::HookCall& hook = calls[hook_calls_++];
     add_step(hook.call ? Step::Kind::action : Step::Kind::action_timeout, event);
+    ++begun_;
     Step& step = out_.steps.back();
     if (hook.call) {
       latest_action_[hook.node] = step.id;
@@ -176,10 +235,6 @@ class StepRecorder {
       step.timer = event.detail;
       step.key = event.a;
     }
-    // A clock fault has an event for each node of a machine, and is one step.
-    const bool repeats =
-        kind == Step::Kind::clock && run_.world().groups().first_on_host(event.node) != event.node;
-    if (repeats) return;
     latest_[event.node.value] = step.id;
     out_.steps.push_back(std::move(step));
     picks_.emplace_back();
@@ -193,6 +248,9 @@ class StepRecorder {
     uint64_t& newest = newest_[link];
     if (event.a < newest) out_.overtook.insert(link);
     newest = std::max(newest, event.a);
+    const std::deque<OwnMessage>& own = own_[event.node.value];
+    if (event.peer != event.node && !own.empty() && own.front().by <= sent.by)
+      out_.overtook.insert({event.node, event.node});
     out_.longest_delay = std::max(out_.longest_delay, event.time - sent.at);
     step.cause = sent.by;
     step.from = event.peer;
@@ -248,15 +306,18 @@ class StepRecorder {
       take_chosen_lie(event);
     } else if (event.kind == EventKind::write) {
       writer_[event.node.value] = latest_[event.node.value];
-    } else if (event.kind == EventKind::drop && event.b == 0 &&
-               static_cast<DropCause>(event.detail) != DropCause::receiver_down) {
-      out_.lost.insert({event.peer, event.node});
-    } else if (event.kind == EventKind::drop &&
-               static_cast<DropCause>(event.detail) == DropCause::loss) {
-      out_.dropped_types[{event.peer, event.node}].emplace(event.payload.name());
     } else if (event.kind == EventKind::drop) {
-      out_.interrupted |= static_cast<DropCause>(event.detail) == DropCause::sender_down;
+      take_drop(event, static_cast<DropCause>(event.detail));
     }
+  }
+
+  // A partition right before a crash imitates an interrupted broadcast.
+  void take_drop(const TraceEvent& event, DropCause cause) {
+    const Link link{event.peer, event.node};
+    if (event.b == 0 && cause != DropCause::receiver_down) out_.lost.insert(link);
+    if (event.b != 0 && cause == DropCause::loss)
+      out_.dropped_types[link].emplace(event.payload.name());
+    out_.interrupted |= cause == DropCause::sender_down || cause == DropCause::partition;
   }
 
   // Gives each choice to the latest step of its node. Stalls and errors become slow writes and
@@ -292,6 +353,8 @@ class StepRecorder {
   std::vector<StepPicks> picks_;           // by step
   std::vector<uint32_t> latest_, writer_;  // by node: its latest step, and the latest that wrote
   std::vector<Clock> clocks_;
+  std::vector<std::deque<OwnMessage>> own_;  // by node: its messages to itself, until they arrive
+  uint64_t begun_ = 0;                       // steps so far, even if they are only counted
   std::map<std::pair<Link, uint64_t>, Sent> sent_;  // by link and number
   std::map<Link, uint64_t> newest_;                 // the highest number that has arrived
   size_t hook_calls_ = 0;                           // that have their steps

@@ -1,5 +1,5 @@
 // Turns a timed run into a list of steps (step.h). A message that a node sends to itself belongs to
-// the step that sent it.
+// the step that sent it, unless time has passed or another step has come between.
 #pragma once
 
 #include <map>
@@ -26,7 +26,8 @@ struct Recording {
   std::map<std::pair<NodeId, NodeId>, std::set<std::string>> dropped_types;
   std::vector<Action> lies;  // the `lie` faults that have changed a message
   Duration longest_delay, longest_write;
-  bool interrupted = false;       // a crash lost messages that its node had sent
+  Duration longest_wait;          // of a node's message to itself
+  bool interrupted = false;       // a crash or a partition lost messages that a node had sent
   std::vector<NodeId> byzantine;  // replays make them faulty from the start
   // Each beginning of a story's action, by entry. One that never began is listed without a call,
   // because the cluster and the numbers of the words may depend on it.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/explore/counterexample/late_timers.h"
 #include "sim/explore/steps/story_actions.h"
 #include "sim/platform/run_ahead.h"
 #include "sim/run/run.h"
@@ -37,6 +38,20 @@ void aim_at(Step& step, NodeId from, NodeId to, const SteppedCluster::Message& m
   step.channel = message.channel;
   step.cause = message.cause;
   step.key = message.payload.hash();
+}
+
+// A step may send equal messages. A delivery takes the oldest one, but prefers an original if it
+// leaves a copy, and otherwise a copy, so that the later deliveries find theirs.
+size_t first_of_equals(const std::vector<SteppedCluster::Message>& in_flight, size_t last,
+                       bool duplicates) {
+  size_t out = last;
+  for (size_t i = last; i-- > 0 && in_flight[i].cause == in_flight[last].cause;) {
+    const bool suits = in_flight[i].copy != duplicates || in_flight[out].copy == duplicates;
+    if (suits && in_flight[i].channel == in_flight[last].channel &&
+        in_flight[i].payload == in_flight[last].payload)
+      out = i;
+  }
+  return out;
 }
 
 }  // namespace
@@ -240,7 +255,8 @@ void Replayer::close_timetable() {
 
 void Replayer::observe() {
   if (monitor_->reads_states()) {
-    monitor_->check_states(cluster_.views(), cluster_.events(), cluster_.now());
+    monitor_->check_states(cluster_.views(), cluster_.events(), cluster_.now(),
+                           [&] { return cluster_.has_waiting_message(); });
   }
   Observations& seen = cluster_.observations();
   if (seen.empty()) return;
@@ -382,8 +398,13 @@ bool Replayer::deliver(Step& step, Fallback fallback) {
       place = i;
     }
   }
+  if (best == kExact) place = first_of_equals(in_flight, place, step.duplicates);
   if (best < kExact) work_ += reachable / 64;
   if (best < (fallback == Fallback::none ? 2 : 1)) return false;
+  const SteppedCluster::Message* own = cluster_.waiting_message(step.node);
+  if (own != nullptr && own->event < in_flight[place].event &&
+      !rules(step.node, step.node).waits_for_younger)
+    return false;
   const std::optional<Time> at = moment(step, in_flight[place].earliest);
   const Time expiry = in_flight[place].earliest + cluster_.link(step.from, step.node).slack;
   if (!at || (setting_.synchrony && *at >= expiry)) return false;
@@ -437,12 +458,16 @@ bool Replayer::fire(Step& step, Fallback fallback) {
   }
   if (!place) return false;
   const SteppedCluster::Timer& timer = timers[*place];
+  const SteppedCluster::Message* own = cluster_.waiting_message(step.node);
+  const Duration longest_wait = rules(step.node, step.node).longest + kNegligibleDelay;
+  if (own != nullptr && timer.deadline > own->earliest + longest_wait) return false;
   std::optional<Time> at;
   if (timer.latest == Time::max()) {
     at = moment(step, timer.deadline);
   } else {
     const SteppedCluster::Timer* first = cluster_.first_urgent_timer().first;
-    at = timer.exact ? timer.deadline : std::max(timer.deadline, cluster_.now() + nanoseconds(1));
+    at = timer.exact ? timer.deadline
+                     : std::max(timer.deadline, cluster_.now() + std::min(gap_, nanoseconds(1)));
     blocked_ = *at <= setting_.horizon && ((&timer != first && first->latest <= *at) ||
                                            cluster_.first_deadline().latest <= *at);
     if (blocked_ || !(timer.exact || limits_.admit_clocks(*at))) return false;

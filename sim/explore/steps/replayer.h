@@ -1,8 +1,12 @@
 // Replays a list of steps leniently, as in DEMi (Scott et al., NSDI 2016): a step that matches
 // nothing is skipped. Every replay is a legal timed run. Time increases, no timer fires early, no
-// message is faster than its link, and links lose or reorder only where their rules allow it. The
-// end of work or of a read cannot wait, nor can the timer of a punctual node: its step is moved
-// forward, or inserted, when it is due. With synchrony, the same holds for messages and writes.
+// message is faster than its link, and links lose or reorder only where their rules allow it.
+// Unless it is freed, the end of work or of a read cannot wait, nor can the timer of a punctual
+// node: its step is moved forward, or inserted, when it is due. With synchrony, the same holds for
+// messages and writes.
+//
+// A node's message to itself may wait for older messages, and for timers that are due within the
+// longest wait of the recorded run.
 #pragma once
 
 #include <functional>
@@ -20,9 +24,11 @@ namespace ordain::stepwise {
 struct LinkRules {
   bool loses = false;
   bool reorders = false;
-  Duration longest{};  // with synchrony: of a message's delay
+  Duration longest{};  // of a delay with synchrony, or of a message's wait at its own node
   // A fault that has dropped selected messages permits only the loss of others of their types.
   std::set<std::string, std::less<>> lost_types{};
+  // A younger message has passed one of a node to itself, as when a slow node is also paused.
+  bool waits_for_younger = false;
 
   bool loses_type_of(const Payload& message) const {
     return !lost_types.empty() && lost_types.contains(message.name());
@@ -64,9 +70,11 @@ class Replayer {
   uint32_t new_id() { return next_id_++; }
   // Lets even punctual nodes delay their timers. Such a replay is only a sketch of a legal one.
   void free_timers(bool free) { frees_timers_ = free; }
+  void free_work(bool free) { cluster_.free_work(free); }
   // Sets the least time between two steps.
   void set_gap(Duration gap) { gap_ = gap; }
   const ReplaySetting& setting() const { return setting_; }
+  const SteppedCluster& cluster() const { return cluster_; }
   uint32_t size() const { return cluster_.size(); }
   const Groups& groups() const { return cluster_.groups(); }
   const FaultLimits& limits() const { return limits_; }

@@ -100,7 +100,9 @@ class StepShrinker {
                           synchrony_};
     setting.spec.limits.events = std::min(setting.spec.limits.events, task_.budget);
     setting.spec.liveness.grace = task_.grace;
-    return std::make_unique<Replayer>(std::move(setting));
+    auto out = std::make_unique<Replayer>(std::move(setting));
+    out->free_work(frees_work_);
+    return out;
   }
 
   void begin_stage(uint64_t limit) {
@@ -126,7 +128,11 @@ class StepShrinker {
       for (Step& step : steps_) step.awaits = nullptr;
     }
     replayer_->free_timers(frees_timers && !synchrony_);
-    return reproduce();
+    if (reproduce()) return true;
+    // Work that keeps its usual length needs no overrides, so it is freed only if it must be.
+    if (synchrony_ || !replayer_->cluster().has_exact_timers()) return false;
+    frees_work_ = true;
+    return restart(heals, frees_timers);
   }
 
   // Punctual timers tie the steps together, so that few can be removed singly. The search therefore
@@ -147,6 +153,7 @@ class StepShrinker {
 
   // Returns whether the recorded steps reproduce the failure in this way.
   bool shrink_as(bool heals) {
+    frees_work_ = false;
     if (!restart(heals, !task_.replays)) return false;
     if (!heals && replayer_->is_about_time(steps_)) return true;
     if (task_.replays) {
@@ -440,6 +447,7 @@ class StepShrinker {
   uint64_t next_question_ = 0;
   uint64_t spent_ = 0, limit_ = task_.budget;  // the work before and after the current stage
   bool stopped_ = false;
+  bool frees_work_ = false;
 };
 
 }  // namespace

@@ -44,7 +44,7 @@ bool may_shrink_steps(const Scenario& scenario, const Registry& registry,
 StepResult shrink_steps(const Scenario& original, const Scenario& failing, const Registry& registry,
                         const StepTask& task);
 
-// Counts the steps of the scenario's run: deliveries between nodes, timers, writes that take time,
+// Counts the steps of the scenario's run: deliveries, timers, writes that take time,
 // crashes, restarts, wipes and clock changes. For a missed goal it counts those before healing.
 uint64_t count_steps(const Scenario& scenario, const Registry& registry, bool is_goal);
 

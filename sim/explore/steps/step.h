@@ -32,6 +32,8 @@ struct StepPick {
   bool is_slow_write() const {
     return stream == Stream::disk && aspect == static_cast<uint8_t>(DiskAspect::latency);
   }
+  // Likewise, the message that the node sends to itself arrives in a step of its own.
+  bool is_waiting_message() const { return stream == Stream::link; }
 };
 using StepPicks = std::vector<StepPick>;
 
@@ -44,6 +46,11 @@ inline StepPick& next_pick(StepPicks& made, const Site& site, NodeId node) {
     }
   }
   return made.emplace_back(pick);
+}
+
+// The choice whether a node's message to itself waits.
+inline Site own_message_site(NodeId node) {
+  return {Stream::link, static_cast<uint8_t>(LinkAspect::delay), node.value, node.value};
 }
 
 // The lies about one message. Their faults may not have selected any other, so they fit no other.

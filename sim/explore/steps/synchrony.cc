@@ -67,7 +67,7 @@ void SteppedCluster::interrupt_sends(NodeId from, NodeId to) {
 
 // Notes that the message has not arrived by now.
 void SteppedCluster::keep_in_flight(NodeId from, NodeId to, const Message& message) {
-  if (!synchrony_) {
+  if (!synchrony_ && from != to) {  // healing hastens only the messages on a link
     timetable_->stays_in_flight({from, to, message.number});
     return;
   }

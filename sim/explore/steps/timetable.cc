@@ -33,13 +33,13 @@ void Timetable::stays_in_flight(const MessageName& message) {
   arrives(message, false, kMaxDuration);
 }
 
-void Timetable::fires(NodeId node, uint64_t nth, Duration late) {
-  const Site site{Stream::clock, static_cast<uint8_t>(ClockAspect::late), node.value, 0, nth};
+void Timetable::fires(NodeId node, ClockAspect aspect, uint64_t nth, Duration late) {
+  const Site site{Stream::clock, static_cast<uint8_t>(aspect), node.value, 0, nth};
   if (late.ns > 0) overrides[site] = static_cast<uint64_t>(late.ns);
 }
 
-void Timetable::does_not_fire(NodeId node, uint64_t nth, Duration overdue) {
-  if (overdue.ns >= 0) fires(node, nth, beyond(overdue));
+void Timetable::does_not_fire(NodeId node, ClockAspect aspect, uint64_t nth, Duration overdue) {
+  if (overdue.ns >= 0) fires(node, aspect, nth, beyond(overdue));
 }
 
 void Timetable::becomes_durable(NodeId node, uint64_t nth, Duration latency) {
@@ -57,6 +57,7 @@ Duration Timetable::beyond(Duration waited) const {
 
 // The disk of the timed run has no faults, so only the choices that it draws need the value 0.
 void Timetable::chooses(const Site& site, uint64_t value) {
+  if (site.stream == Stream::link) return;  // the message's arrival gets the override
   if ((is_buggify(site) || is_byzantine(site)) && value == 0) return;
   const auto aspect = static_cast<DiskAspect>(site.aspect);
   const bool drawn = site.stream == Stream::node || aspect == DiskAspect::lost;

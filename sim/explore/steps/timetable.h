@@ -32,9 +32,9 @@ class Timetable {
   void is_changed(const MessageName& message, std::shared_ptr<const ChosenLie> lie);
   void add_rules_of_lies();
 
-  // `nth` counts the timers that the node has set, or its writes.
-  void fires(NodeId node, uint64_t nth, Duration late);
-  void does_not_fire(NodeId node, uint64_t nth, Duration overdue);
+  // `nth` counts the timers that the node has set, its work and reads, or its writes.
+  void fires(NodeId node, ClockAspect aspect, uint64_t nth, Duration late);
+  void does_not_fire(NodeId node, ClockAspect aspect, uint64_t nth, Duration overdue);
   void becomes_durable(NodeId node, uint64_t nth, Duration latency);
   void stays_unsynced(NodeId node, uint64_t nth, Duration waited);
 

@@ -2,10 +2,12 @@
 #include <gtest/gtest.h>
 
 #include "protocols/builtin.h"
+#include "sim/explore/shrink/shrink.h"
 #include "sim/explore/steps/quiet_scenario.h"
 #include "sim/explore/steps/random_schedule.h"
 #include "sim/run/run.h"
 #include "sim/scenario/prepared_run.h"
+#include "tests/support/scenarios.h"
 
 namespace ordain::stepwise {
 namespace {
@@ -74,6 +76,15 @@ TEST(Synchrony, NoRearrangementAccusesTheCorrectProtocol) {
       ASSERT_TRUE(timed.lost.empty());
     }
   }
+}
+
+TEST(Synchrony, APartitionBeforeACrashBecomesAnInterruptedBroadcast) {
+  ShrinkOptions options;
+  options.max_replays = 1;
+  options.max_steps = 20'000;
+  const Scenario failing =
+      test::load(test::scenario_path("mutants/three_phase_commit/coord_abort_in_precommit"));
+  EXPECT_TRUE(shrink(failing, builtin_registry(), options).by_steps);
 }
 
 TEST(Synchrony, WithoutTheBoundsSomeRearrangementDoes) {
