@@ -100,8 +100,8 @@ void GoroutineDump::finish() {
 
 void GoroutineDump::keep(Goroutine goroutine, Kind kind) {
   std::vector<Goroutine>& among = kept_[kind];
-  const auto known = std::find_if(among.begin(), among.end(), [&](const Goroutine& other) {
-    return other.frames == goroutine.frames;
+  const auto known = std::find_if(among.begin(), among.end(), [&](const Goroutine& each) {
+    return each.frames == goroutine.frames;
   });
   if (known != among.end()) {
     ++known->others;
