@@ -26,17 +26,24 @@ struct Stage {
   std::vector<Turn> turns;
 };
 
-// The table of schedules. What removes most comes first.
-std::vector<Stage> stages_of(Schedule schedule, const ProgramAids& aids) {
-  const Turn decisive_fault{"decisive fault", [&](Search& search) {
-                              const std::optional<CrashPoint> call = isolate_decisive_fault(search);
-                              if (aids.decisive_call != nullptr) *aids.decisive_call = call;
-                            }};
-  const Turn stalls{"fewer stalls",
-                    [&](Search& search) { fewer_stalls(search, aids.other_failure); }};
-  const Turn steps{"fewer steps", [&](Search& search) {
-                     if (aids.count_steps) fewer_steps(search, aids.count_steps);
-                   }};
+Turn decisive_fault_turn(const ProgramAids& aids) {
+  return {"decisive fault", [&aids](Search& search) {
+            const std::optional<CrashPoint> call = isolate_decisive_fault(search);
+            if (aids.decisive_call != nullptr) *aids.decisive_call = call;
+          }};
+}
+
+Turn stalls_turn(const ProgramAids& aids) {
+  return {"fewer stalls", [&aids](Search& search) { fewer_stalls(search, aids.other_failure); }};
+}
+
+Turn steps_turn(const ProgramAids& aids) {
+  return {"fewer steps", [&aids](Search& search) {
+            if (aids.count_steps) fewer_steps(search, aids.count_steps);
+          }};
+}
+
+std::vector<Stage> stages_of_programs(const ProgramAids& aids) {
   const Stage listing{.turns = {{"list faults", aids.list_waiting_faults}}};
   // Operations go after nodes and clients, whose removal renumbers them. A named loss hits the same
   // message as the ratio did, and can then be removed alone.
@@ -51,6 +58,45 @@ std::vector<Stage> stages_of(Schedule schedule, const ProgramAids& aids) {
                                 {"drop operations", drop_operations, 12},
                                 {"name noise", name_noise, 1},
                                 {"drop overrides", drop_overrides, 6}}};
+  // A smaller run may have faults that can be listed, and a variation may need fewer.
+  return {{.allows_longer = true, .turns = {decisive_fault_turn(aids)}},
+          {.share = 4, .turns = {{"short run", thin_operations}}},
+          {.allows_longer = true, .turns = {stalls_turn(aids)}},
+          listing,
+          halving,
+          listing,
+          halving,
+          {.turns = {steps_turn(aids)}},
+          halving};
+}
+
+std::vector<Stage> stages_of_servers(const ProgramAids& aids) {
+  return {
+      {.allows_longer = true,
+       .turns = {{"truncate", end_soon_after_violation},
+                 decisive_fault_turn(aids),
+                 {"drop faults", try_fault_bursts},
+                 stalls_turn(aids)}},
+      {.keeps_seed = true,
+       .allows_longer = true,
+       .turns = {{"quiet network", quiet_links_at_once},
+                 {"short run", try_short_runs},
+                 {"drop faults", drop_faults},
+                 {"drop entries", drop_entries}}},
+      {.keeps_seed = true,
+       .allows_longer = true,
+       .only_shortens = true,
+       .turns = {{"earlier", start_faults_sooner},
+                 {"truncate", end_with_faults},
+                 {"fewer clients", fewer_clients, 2},
+                 {"earlier", try_other_moments},
+                 {"earlier", start_clients_later},
+                 {"truncate", end_at_violation}}},
+      {.allows_longer = true, .only_shortens = true, .turns = {{"new seeds", try_other_seeds}}}};
+}
+
+// The table of schedules. What removes most comes first.
+std::vector<Stage> stages_of(Schedule schedule, const ProgramAids& aids) {
   switch (schedule) {
     case Schedule::first_cuts:
       return {{.share = 2,
@@ -85,40 +131,9 @@ std::vector<Stage> stages_of(Schedule schedule, const ProgramAids& aids) {
                          {"quiet network", quiet_network},
                          {"fewer operations", fewer_operations}}}};
     case Schedule::programs:
-      // A smaller run may have faults that can be listed, and a variation may need fewer.
-      return {{.allows_longer = true, .turns = {decisive_fault}},
-              {.share = 4, .turns = {{"short run", thin_operations}}},
-              {.allows_longer = true, .turns = {stalls}},
-              listing,
-              halving,
-              listing,
-              halving,
-              {.turns = {steps}},
-              halving};
+      return stages_of_programs(aids);
     case Schedule::servers:
-      return {{.allows_longer = true,
-               .turns = {{"truncate", end_soon_after_violation},
-                         decisive_fault,
-                         {"drop faults", try_fault_bursts},
-                         stalls}},
-              {.keeps_seed = true,
-               .allows_longer = true,
-               .turns = {{"quiet network", quiet_links_at_once},
-                         {"short run", try_short_runs},
-                         {"drop faults", drop_faults},
-                         {"drop entries", drop_entries}}},
-              {.keeps_seed = true,
-               .allows_longer = true,
-               .only_shortens = true,
-               .turns = {{"earlier", start_faults_sooner},
-                         {"truncate", end_with_faults},
-                         {"fewer clients", fewer_clients, 2},
-                         {"earlier", try_other_moments},
-                         {"earlier", start_clients_later},
-                         {"truncate", end_at_violation}}},
-              {.allows_longer = true,
-               .only_shortens = true,
-               .turns = {{"new seeds", try_other_seeds}}}};
+      return stages_of_servers(aids);
   }
   return {};
 }

@@ -197,7 +197,7 @@ time or drift is given as an offset from the minimum of its range.
 |---|---|
 | `n1>n2#17 drop` | 1 drops message 17 from n1 to n2; likewise `duplicate`, `corrupt` |
 | `n1>n2#17 delay` | that message's extra delay, such as `"40ms"`; likewise `duplicate_delay` |
-| `n1>n1#2 delay` | how long the second message of n1 to itself waits |
+| `n1>n1#2 delay` | how long message 2 of n1 to itself waits, and with it the state invariants |
 | `n3 election_timeout#2` | n3's random choice 2 of that name: a number or a duration |
 | `n1 lie#3 byzantine` | decision 3 of that name by a Byzantine n1; 0 is honest |
 | `disk n1#4 latency` | the extra latency of write 4 |
@@ -206,7 +206,7 @@ time or drift is given as an offset from the minimum of its range.
 | `disk n1#1 torn` | 1 tears a write at crash 1; `read_error` counts recoveries, `rot` records |
 | `clock n2 drift` | the drift of n2's clock; likewise `skew` |
 | `clock n2#3 after` | the full length of the third timer that n2 sets; `late` is an extra delay |
-| `clock n2#3 work` | the length of the third piece of work or read that n2 begins, which then needs no processor |
+| `clock n2#3 work` | the length of the third piece of work or read of n2; it needs no processor |
 | `fault 2#0 target` | the candidate that injection 0 of fault 2 selects; both count from 0 |
 | `fault 2#0 after` | its extra delay; likewise `interval`, `duration`, `shape`, `amount` |
 | `fault 2#0 skip` | 1 skips injection 0 of fault 2, but not later ones |

@@ -3,10 +3,10 @@
 
 #include <utility>
 
-#include "ordain/property.h"
-#include "ordain/protocol.h"
 #include "sim/explore/shrink/shrink.h"
 #include "sim/scenario/prepared_run.h"
+#include "tools/library/ordain/property.h"
+#include "tools/library/ordain/protocol.h"
 
 namespace ordain::relay {
 
