@@ -26,8 +26,11 @@ std::vector<Site> unsent_overrides(World& world) {
   if (overrides == nullptr) return out;
   for (const auto& [site, value] : *overrides) {
     if (site.stream != Stream::link || site.a >= world.size() || site.b >= world.size()) continue;
-    if (site.ordinal > std::as_const(world).network().last_number(NodeId(site.a), NodeId(site.b)))
-      out.push_back(site);
+    const uint32_t sent =
+        std::as_const(world).network().last_number(NodeId(site.a), NodeId(site.b));
+    // A node's message to itself uses no link, and can only wait.
+    const bool can_act = site.a != site.b || site.aspect == static_cast<uint8_t>(LinkAspect::delay);
+    if (!can_act || site.ordinal > sent) out.push_back(site);
   }
   return out;
 }

@@ -95,5 +95,15 @@ TEST(OwnMessages, AnOverrideLetsOneWait) {
   EXPECT_EQ(violations("100ms"), 1U);
 }
 
+TEST(OwnMessages, NoOtherOverrideActsOnOne) {
+  const Registry registry = relay_registry();
+  const auto unused = [&](const std::string& entry) {
+    const Scenario scenario = relay_scenario(R"("overrides": {)" + entry + "}", registry);
+    return prepare_run(scenario, registry).run().unsent_overrides.size();
+  };
+  EXPECT_EQ(unused(R"("n1>n1#1 delay": "1ms")"), 0U);
+  EXPECT_EQ(unused(R"("n1>n1#1 drop": 1)"), 1U);
+}
+
 }  // namespace
 }  // namespace ordain::relay
