@@ -6,6 +6,7 @@
 #include <optional>
 #include <tuple>
 
+#include "sim/explore/counterexample/late_timers.h"
 #include "sim/run/export/deviation_text.h"
 #include "sim/run/run.h"
 #include "sim/world/lies.h"
@@ -122,6 +123,7 @@ class StepRecorder {
       const bool repeats = kind && is_same_fault(std::exchange(previous, &event), event);
       out_.count += counts ? 1 : 0;
       begun_ += counts && !repeats ? 1 : 0;
+      if (kind == Step::Kind::timer) note_passing_timer(event);
       if (kind == Step::Kind::crash) {
         for (const OwnMessage& lost : std::exchange(own_[event.node.value], {}))
           note_wait(lost, event.time);
@@ -167,9 +169,15 @@ class StepRecorder {
   // Returns whether the message, which has not arrived before `now`, needs a step of its own.
   bool note_wait(const OwnMessage& message, Time now) {
     if (message.begun == begun_ && message.at == now) return false;
-    out_.longest_wait = std::max(out_.longest_wait, now - message.at);
     if (out_.count <= most_) picks_[message.by][message.pick].value = 1;
     return true;
+  }
+
+  void note_passing_timer(const TraceEvent& event) {
+    const std::deque<OwnMessage>& pending = own_[event.node.value];
+    if (pending.empty()) return;
+    out_.longest_wait =
+        std::max(out_.longest_wait, event.time - pending.front().at + kNegligibleDelay);
   }
 
   void take_hook_call(const TraceEvent& event) {

@@ -26,7 +26,7 @@ struct Recording {
   std::map<std::pair<NodeId, NodeId>, std::set<std::string>> dropped_types;
   std::vector<Action> lies;  // the `lie` faults that have changed a message
   Duration longest_delay, longest_write;
-  Duration longest_wait;          // of a node's message to itself
+  Duration longest_wait;          // of a node's message to itself, while its timers fired
   bool interrupted = false;       // a crash or a partition lost messages that a node had sent
   std::vector<NodeId> byzantine;  // replays make them faulty from the start
   // Each beginning of a story's action, by entry. One that never began is listed without a call,

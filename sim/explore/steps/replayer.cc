@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "sim/explore/counterexample/late_timers.h"
 #include "sim/explore/steps/story_actions.h"
 #include "sim/platform/run_ahead.h"
 #include "sim/run/run.h"
@@ -459,8 +458,8 @@ bool Replayer::fire(Step& step, Fallback fallback) {
   if (!place) return false;
   const SteppedCluster::Timer& timer = timers[*place];
   const SteppedCluster::Message* own = cluster_.waiting_message(step.node);
-  const Duration longest_wait = rules(step.node, step.node).longest + kNegligibleDelay;
-  if (own != nullptr && timer.deadline > own->earliest + longest_wait) return false;
+  if (own != nullptr && timer.deadline >= own->earliest + rules(step.node, step.node).longest)
+    return false;
   std::optional<Time> at;
   if (timer.latest == Time::max()) {
     at = moment(step, timer.deadline);

@@ -5,8 +5,8 @@
 // node: its step is moved forward, or inserted, when it is due. With synchrony, the same holds for
 // messages and writes.
 //
-// A node's message to itself may wait for older messages, and for timers that are due within the
-// longest wait of the recorded run.
+// A node's message to itself may wait, but only for messages that were sent and timers that were
+// due before it. A later timer passes it only as far as one did in the recorded run.
 #pragma once
 
 #include <functional>
