@@ -259,8 +259,9 @@ void minimise_cluster(const Scenario& failing, const Registry& registry, const W
       search.restart(judge, part.best(), full);
       search.take_counts_of(part);
     } else {
-      search.exempt(out.replays - search.replays());
-      search.charge(out.replays - search.replays());
+      const uint64_t wasted = out.replays - search.replays();
+      search.charge(wasted);
+      search.exempt(wasted);
       out.replays = 0;  // this search now counts them
     }
   }
@@ -302,14 +303,17 @@ void minimise(const Scenario& failing, const Registry& registry, const Wanted& w
     stepped = shrink_native({failing, registry, wanted, options, search}, stage, search, out);
   }
   ShrinkOutcome of_entries = out;
-  // The steps did not reproduce the failure, so nobody has tried to remove a single one.
-  if (!stepped && stage.applies() && !wanted.of_programs) out.minimal = false;
+  const uint64_t fewest_steps = stepped ? stepped->trial.size.steps : UINT64_MAX;
   stepped = keep_smaller(std::move(stepped), stage, search, out);
+  // The passes remove no single step. For programs, the word refers to faults and operations.
+  const bool may_be_minimal = wanted.of_programs || fewest_steps <= out.shrunk.steps;
+  of_entries.minimal &= wanted.of_programs;
   add_counts(search, out);
   out.steps_replayed = stage.work();
   out.by_steps = stepped.has_value();
   const auto finish = [&](shrinking::Search& last) {
     soften_best(registry, wanted, last, loss, out);
+    out.minimal &= may_be_minimal;
     describe_best(failing, registry, loss, last, out);
   };
   if (!stepped) return finish(search);

@@ -71,6 +71,15 @@ TEST(ShrinkOutcomes, AShrunkReproHasNothingMoreToGive) {
   EXPECT_EQ(second.shrunk.nodes, first.shrunk.nodes);
 }
 
+TEST(ShrinkOutcomes, NothingIsMinimalWithoutItsSteps) {
+  ShrinkOptions options;
+  options.max_steps = 0;
+  const ShrinkOutcome outcome =
+      shrink(load("mutants/raft/vote_volatile.json"), builtin_registry(), options);
+  EXPECT_TRUE(outcome.in_budget);
+  EXPECT_FALSE(outcome.minimal);
+}
+
 // Late votes of two elections add up by themselves.
 TEST(ShrinkOutcomes, LostMessagesThatOnlyOneScheduleNeedsGo) {
   const Scenario failing =

@@ -100,6 +100,7 @@ std::vector<Value> with_last_operations(const Search& search) {
 
 void fewer_steps(Search& search, const CountSteps& count_steps) {
   constexpr uint64_t kMostMisses = 60;
+  if (search.over()) return;
   RunVariations variations(search.start(), search.replays());
   search.first_of(with_last_operations(search));
   uint64_t steps = count_steps(search.best(), search.trial());
