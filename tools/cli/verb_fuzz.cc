@@ -7,6 +7,7 @@
 #include "sim/base/json_writer.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/explore/campaign/campaign_header.h"
 #include "sim/explore/campaign/system_campaign.h"
 #include "sim/platform/platform.h"
 #include "sim/run/export/event_text.h"
@@ -231,7 +232,10 @@ uint64_t FuzzJob::default_runs() const {
   const auto is_custom = [&](const CampaignScenario& each) {
     return registry.find(each.scenario.protocol)->registration.is_reviewed;
   };
-  return std::ranges::any_of(loaded_.scenarios, is_custom) ? kDefaultCustomRuns : kDefaultRuns;
+  if (std::ranges::none_of(loaded_.scenarios, is_custom)) return kDefaultRuns;
+  // A campaign that an earlier release has begun keeps its length.
+  const SavedCampaign saved = saved_campaign(command.campaign);
+  return saved.engine.empty() || saved.engine == kEngineVersion ? kDefaultCustomRuns : kDefaultRuns;
 }
 
 FuzzJob::FuzzJob(FuzzCommand& parsed, Printer& to) : JobOf(parsed, to) {
