@@ -5,8 +5,8 @@
 // node: its step is moved forward, or inserted, when it is due. With synchrony, the same holds for
 // messages and writes.
 //
-// A node's message to itself may wait, but only for messages that were sent and timers that were
-// due before it. A later timer passes it only as far as one did in the recorded run.
+// A node's message to itself may wait for messages that were sent and timers that were due before
+// it. Later ones pass it only as far as they did in the recorded run.
 #pragma once
 
 #include <functional>
