@@ -10,21 +10,21 @@
 
 namespace ordain::relay {
 
-struct Config {};
+struct Settings {};
 struct Request {};
 struct Complete {};
 struct Heartbeat {};
 BOOST_DESCRIBE_STRUCT(Request, (), ())
 BOOST_DESCRIBE_STRUCT(Complete, (), ())
 BOOST_DESCRIBE_STRUCT(Heartbeat, (), ())
-BOOST_DEFINE_ENUM_CLASS(Timer, heartbeat, request)
+BOOST_DEFINE_ENUM_CLASS(Alarm, heartbeat, request)
 
 // n1 begins a job for each request of n2 and n3, and completes it in a second handler.
 struct Server {
   using Ctx = Context<Server>;
-  using Config = relay::Config;
+  using Config = Settings;
   using Messages = std::variant<Request, Complete, Heartbeat>;
-  using Timer = relay::Timer;
+  using Timer = Alarm;
   uint32_t jobs = 0;
   bool has_overlapped = false;
   BOOST_DESCRIBE_CLASS(Server, (), (jobs, has_overlapped), (), ())
@@ -53,7 +53,7 @@ namespace {
 
 // The invariant also fails within every step that begins a job, where nothing may check it.
 Registry relay_registry() {
-  Protocol protocol = make_protocol<Server>("relay", "Jobs.", Table<Config>("relay"));
+  Protocol protocol = make_protocol<Server>("relay", "Jobs.", Table<Settings>("relay"));
   add_invariant(protocol, {"one_job", "jobs do not overlap"},
                 [](const NodeStates& nodes) -> std::string {
                   for (const auto& [id, state] : nodes.running<Server>()) {
