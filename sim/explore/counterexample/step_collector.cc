@@ -130,7 +130,9 @@ void StepCollector::take(const TraceEvent& event) {
   const bool to_itself = arrives && event.node == event.peer;
   const bool handler_fails = call_.violates && (violation_.kind == ViolationKind::node_failure ||
                                                 is_sanitizer_report(violation_));
-  if (to_itself) current_ = handler_fails ? nullptr : step_in_progress(event);
+  const MessageJourney own = to_itself ? take_own_message(event.node) : MessageJourney{};
+  if (to_itself) current_ = handler_fails || own.overtaken ? nullptr : step_in_progress(event);
+  if (event.kind == EventKind::crash) self_sent_.erase(event.node);
   const bool begins = current_ == nullptr || !(to_itself || continues(*current_, event));
   if (begins) current_ = &begin_step(event, call_.number > 0 && is_numbered(event));
   TracedStep& step = *current_;
@@ -140,14 +142,13 @@ void StepCollector::take(const TraceEvent& event) {
   if (violation_.kind == ViolationKind::safety && step.is_witness)  // see shrink/repeating_turn.h
     step.in_cycle |= violation_.cycle.begin <= event.number && event.number < violation_.cycle.end;
   if (event.kind == EventKind::send && event.node == event.peer) {
-    self_sent_[event.node] = step.number;
+    self_sent_[event.node].push_back(step.number);
   } else if (event.kind == EventKind::send) {
     undelivered_[message_of(event)] = {event, step.index};
     step.sends = true;
   }
   follow_deviations(event, step);
-  if (begins) step.journey = journey;
-  if (begins && to_itself) step.journey.sent_in = self_sent_[event.node];
+  if (begins) step.journey = to_itself ? own : journey;
   const bool is_sync = event.kind == EventKind::durable;
   const bool ends_write = is_sync || keeps_part_of_write(event);
   if (begins) step.caused_by = ends_write ? last_writer_[event.node] : step.journey.sent_in;
@@ -277,7 +278,19 @@ void StepCollector::place_in_cycle(TracedStep& step) {
   step.in_cycle = inside && in_cycle_.insert(shape).second;
 }
 
-// A message to the node itself arrives at once, and is part of the step that sent it.
+// The node's oldest message to itself is overtaken if the node has taken another step since.
+MessageJourney StepCollector::take_own_message(NodeId node) {
+  MessageJourney out;
+  std::deque<uint64_t>& senders = self_sent_[node];
+  if (senders.empty()) return out;
+  out.sent_in = senders.front();
+  senders.pop_front();
+  for (auto step = steps_.rbegin(); step != steps_.rend() && step->number > out.sent_in; ++step)
+    out.overtaken |= step->numbered && step->trigger.node == node && step->trigger.peer != node;
+  return out;
+}
+
+// A message to the node itself that arrives at once is part of the step that sent it.
 TracedStep* StepCollector::step_in_progress(const TraceEvent& event) {
   for (auto step = steps_.rbegin(); step != steps_.rend(); ++step) {
     if (step->trigger.time != event.time) break;

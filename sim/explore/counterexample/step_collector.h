@@ -2,6 +2,7 @@
 // discarding the steps that the selector (selector.h) rates lowest.
 #pragma once
 
+#include <deque>
 #include <map>
 #include <set>
 #include <tuple>
@@ -49,6 +50,7 @@ class StepCollector {
   TracedStep& begin_step(const TraceEvent& event, bool numbered);
   void add_effect(const TraceEvent& event, TracedStep& step) const;
   void place_in_cycle(TracedStep& step);
+  MessageJourney take_own_message(NodeId node);
   TracedStep* step_in_progress(const TraceEvent& event);
   TracedStep* find(uint64_t index);
   void mark_mutant_step();
@@ -65,7 +67,7 @@ class StepCollector {
   TracedStep* current_ = nullptr;  // the step that this call has last added to
   LateMessages messages_;
   std::map<MessageId, Undelivered> undelivered_;
-  std::map<NodeId, uint64_t> self_sent_;  // the last step that sent a message to its own node
+  std::map<NodeId, std::deque<uint64_t>> self_sent_;       // the steps of its messages to itself
   std::map<NodeId, uint64_t> last_handler_, last_writer_;  // step numbers
   std::map<LieKind, uint64_t> received_lies_;
   std::set<NodeId> byzantine_;

@@ -83,6 +83,7 @@ TEST(OwnMessages, OneThatWaitsBehindABacklogIsAStep) {
   const ShrinkOutcome outcome = shrink(paused, registry, options);
   EXPECT_TRUE(outcome.by_steps);
   EXPECT_EQ(outcome.shrunk.steps, 6U);  // a timer, a request and a completion for each job
+  EXPECT_NE(outcome.story.find("overtaken"), std::string::npos) << outcome.story;
 }
 
 TEST(OwnMessages, AnOverrideLetsOneWait) {
