@@ -120,6 +120,8 @@ std::vector<Stage> stages_of(Schedule schedule, const ProgramAids& aids) {
                          {"fewer nodes", fewer_nodes},
                          {"to defaults", to_defaults},
                          {"name noise", name_noise}}}};
+    case Schedule::after_steps:
+      return {{.keeps_seed = true, .turns = {{"fewer operations", fewer_operations}}}};
     case Schedule::story:
       return {{.repeats = true,
                .keeps_seed = true,

@@ -9,11 +9,12 @@
 namespace ordain::shrinking {
 
 enum class Schedule : uint8_t {
-  first_cuts,  // briefly, before a protocol's steps are shrunk, which cannot change the cluster
-  protocol,    // for a protocol's failure that the steps leave long
-  story,       // for a scenario with "events", whose cluster and times stay as they are
-  programs,    // for costly replays; about 40 of them make the large cuts
-  servers,     // for real servers, which get a few dozen replays
+  first_cuts,   // briefly, before a protocol's steps are shrunk, which cannot change the cluster
+  protocol,     // for a protocol's failure that the steps leave long
+  after_steps,  // for a missed goal, whose steps end at healing
+  story,        // for a scenario with "events", whose cluster and times stay as they are
+  programs,     // for costly replays; about 40 of them make the large cuts
+  servers,      // for real servers, which get a few dozen replays
 };
 
 // What the passes over programs and servers need besides the search. Each member may be missing.

@@ -324,6 +324,11 @@ void minimise(const Scenario& failing, const Registry& registry, const Wanted& w
   }
   shrinking::Search last(judge_of(registry, wanted), std::move(stepped->tree),
                          std::move(stepped->trial), options);
+  if (wanted.is_goal && !wanted.of_programs && !failing.story) {
+    out.minimal &= run_schedule(Schedule::after_steps, last);
+    out.shrunk = last.trial().size;
+    out.shrunk.steps = stage.count_steps(last.best());
+  }
   finish(last);
 }
 

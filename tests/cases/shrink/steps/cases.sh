@@ -64,6 +64,13 @@ case_steps_liveness() {
     --format json
 }
 
+# The steps of a missed goal end at healing, but needless operations after it go too.
+case_steps_operations_after_healing() {
+  exits 0 "$ORDAIN" shrink 2pc --mutant tp.no_resolution --seed 4 --jobs 1 --out small.json \
+    --format json
+  holds "r['by_steps'] and r['shrunk']['operations'] == 1"
+}
+
 # A result keeps the crash that the bug needs, and no more servers are down at once than before.
 case_steps_crashes() {
   exits 0 "$ORDAIN" shrink "$SCENARIOS/mutants/raft/vote_volatile.json" --replays 100 \
