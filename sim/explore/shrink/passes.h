@@ -17,6 +17,7 @@ void drop_entries(Search& search);            // removes entries of "events"
 void drop_faults(Search& search);             // whole faults go
 void earlier_facts(Search& search);           // a fault waits for an earlier report of its fact
 void isolate_one_server(Search& search);      // in place of a larger partition
+void keep_one_target(Search& search);         // of a fault with several
 void quiet_network(Search& search);           // noise goes
 void name_noise(Search& search);              // noise that has to stay becomes single named faults
 void drop_overrides(Search& search);          // answered choices go back to the generator

@@ -119,7 +119,8 @@ std::vector<Stage> stages_of(Schedule schedule, const ProgramAids& aids) {
                          {"fewer operations", fewer_operations},
                          {"fewer nodes", fewer_nodes},
                          {"to defaults", to_defaults},
-                         {"name noise", name_noise}}}};
+                         {"name noise", name_noise},
+                         {"one target", keep_one_target}}}};
     case Schedule::after_steps:
       return {{.keeps_seed = true, .turns = {{"fewer operations", fewer_operations}}}};
     case Schedule::story:
@@ -131,7 +132,8 @@ std::vector<Stage> stages_of(Schedule schedule, const ProgramAids& aids) {
                          {"drop faults", drop_faults},
                          {"drop entries", drop_entries},
                          {"quiet network", quiet_network},
-                         {"fewer operations", fewer_operations}}}};
+                         {"fewer operations", fewer_operations},
+                         {"name noise", name_noise}}}};
     case Schedule::programs:
       return stages_of_programs(aids);
     case Schedule::servers:

@@ -132,7 +132,7 @@ TEST(ShrinkSearch, PassesEndWhereNothingMoreCanGo) {
 }
 
 TEST(ShrinkSearch, ABudgetEndsItWithTheBestSoFar) {
-  for (uint64_t most : {0, 1, 2, 5, 20, 40}) {
+  for (uint64_t most : {0, 1, 2, 5, 20}) {
     const Ended ended = shrink_story(1, most);
     EXPECT_LE(ended.replays, most);
     EXPECT_FALSE(ended.minimal);

@@ -1,8 +1,9 @@
-// A ring or a bridge needs many servers, and may do no more than the isolation of one does.
+// A fault hits one node instead of several.
 #include <algorithm>
 
 #include "sim/explore/shrink/passes.h"
 #include "sim/explore/shrink/tree.h"
+#include "sim/scenario/faults/fault_key.h"
 
 namespace ordain::shrinking {
 namespace {
@@ -11,6 +12,28 @@ Value with_fault(const Value& base, size_t i, Value fault) {
   std::vector<Value> faults = faults_of(base);
   faults[i] = std::move(fault);
   return with_faults(base, std::move(faults));
+}
+
+// Lists of nodes that name one of them.
+std::vector<Value> single_targets(const Value& base, size_t i) {
+  const Value& fault = faults_of(base)[i];
+  const FaultRow* row = fault_row_in(fault);
+  if (row == nullptr || row->is_permanent) return {};
+  const std::string_view action = row->text.name;
+  const Value* nodes = fault.find(action);
+  // Of the kinds with further fields, only those that can lose data are worth the replays.
+  const bool is_nested =
+      nodes->is(Value::Kind::object) && (row->harm == FaultHarm::process || row->needs.disk);
+  if (is_nested) nodes = nodes->find("target");
+  if (nodes == nullptr || !nodes->is(Value::Kind::array) || row->scope == FaultScope::cluster)
+    return {};
+  std::vector<Value> out;
+  for (const Value& node : nodes->items) {
+    Value single = fault;
+    is_nested ? single.find(action)->set("target", node) : single.set(action, node);
+    out.push_back(with_fault(base, i, std::move(single)));
+  }
+  return out;
 }
 
 // Partitions that cut off one node: of the smallest side first.
@@ -42,6 +65,12 @@ std::vector<Value> isolations(const Value& base, size_t i) {
 
 }  // namespace
 
+void keep_one_target(Search& search) {
+  for (size_t i = 0; i < faults_of(search.best()).size(); ++i)
+    search.first_of(single_targets(search.best(), i));
+}
+
+// A ring or a bridge needs many servers, and may do no more than the isolation of one does.
 void isolate_one_server(Search& search) {
   constexpr size_t kMostTried = 3;
   for (size_t i = 0; i < faults_of(search.best()).size(); ++i) {
