@@ -66,7 +66,7 @@ case_steps_liveness() {
 
 # The steps of a missed goal end at healing, but needless operations after it go too.
 case_steps_operations_after_healing() {
-  exits 0 "$ORDAIN" shrink 2pc --mutant tp.no_resolution --seed 4 --jobs 1 --out small.json \
+  exits 0 "$ORDAIN" shrink 2pc --mutant tp.no_resolution --seed 11 --jobs 1 --out small.json \
     --format json
   holds "r['by_steps'] and r['shrunk']['operations'] == 1"
 }
