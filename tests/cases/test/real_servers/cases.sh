@@ -272,8 +272,8 @@ case_build() {
 # `--replays 5000` is not taken for the servers' default budget.
 case_replay_budget() { # slow
   . ./setup.sh
-  edited "c['servers']['db'] = {'command': ['sh', '-c', 'read n <n; echo x\$n >n; [ x\$n != xxxxxxxxxxx ] && exec sleep 99']}; c['clients'] = {'command': ['true']}"
-  kills=$(printf '{"at": "%s00ms", "kill": "db1", "for": "50ms"},' {6..15})
+  edited "c['servers']['db'] = {'command': ['sh', '-c', 'read n <n; echo x\$n >n; [ x\$n != xxxxxxxxxxxxxxx ] && exec sleep 99']}; c['clients'] = {'command': ['true']}"
+  kills=$(printf '{"at": "%s00ms", "kill": "db1", "for": "50ms"},' {6..19})
   cluster_test 1 --no-store --no-shrink --set "/faults=[${kills%,}]" --save-repro failed.json
   exits 0 "$ORDAIN" shrink failed.json --cluster edited.json --replays 5000 --format json
   holds "r['replays'] > 20 and r['minimal']"
