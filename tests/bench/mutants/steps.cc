@@ -127,7 +127,7 @@ bool meets_goals(const std::vector<Shrunk>& all, bool complete) {
   const Goal goals[] = {
       {"results that replay, and pass without the mutant", count(&Shrunk::sound), all.size(),
        all.size()},
-      {"results of shrinking by steps", count(&Shrunk::by_steps), complete ? 135U : 0U, all.size()},
+      {"results of shrinking by steps", count(&Shrunk::by_steps), complete ? 193U : 0U, all.size()},
       {"their steps, median", quantile(stepped, &Shrunk::steps, 50), 0, 16},
       {"their steps, nine in ten", quantile(stepped, &Shrunk::steps, 90), 0, 40},
       {"their CPU milliseconds, median", quantile(stepped, &Shrunk::cpu_ms, 50), 0, 2000},
