@@ -30,7 +30,8 @@ function lineOf({x, y, axis, frame, now, known}, arrow) {
   const way = Math.sign(arrow.row - from.row), start = x(from, from.row);
   const arrives = to && (fate === 'delivered' || fate === 'later');
   const end = arrives ? x(to, to.row) :
-    Math.max(start + step * (fate === 'lost' ? 0.7 : 0.9), fate === 'flying' ? x(now) : axis.pitch ? 0 : x(lost));
+    Math.max(start + step * (fate === 'lost' ? 0.7 : 0.9),
+      fate === 'flying' ? x(now) : fate === 'lost' && !axis.pitch ? x(lost) : 0);
   const [dx0, dy0] = from.clock ? clockSize(frame, from) : [0, 0];
   const [dx1, dy1] = !arrives ? [0, Math.min(frame.row * 0.3, frame.font)] : to.clock ? clockSize(frame, to) : [0, 0];
   const x0 = start + dx0, y0 = y(from.row) + way * dy0 * 0.7, x1 = end - dx1, y1 = y(arrow.row) - way * dy1 * 0.7;
